@@ -39,13 +39,17 @@ final class EmbeddedJar {
      * Jars needed only by this tool, or for features that tests cannot enable: multiple masters, databases and
      * configuration files.
      */
-    private static final Pattern JARS_LEFT_OUT = Pattern.compile("(commons-(codec|compress|io|lang3)|rocksdbjni|ratis|tomlj|antlr4)-.*");
+    private static final Pattern JARS_LEFT_OUT =
+            Pattern.compile("(commons-(codec|compress|io|lang3)|rocksdbjni|ratis|tomlj|antlr4)-.*");
 
     /**
      * Native code, class variants that only the JDK's class loaders look up, and protobuf messages for Google services.
      */
-    private static final Pattern LEFT_OUT = Pattern.compile(String.join("|",
-            ".*/", "(.*/)?module-info\\.class", ".*\\.proto",
+    private static final Pattern LEFT_OUT = Pattern.compile(String.join(
+            "|",
+            ".*/",
+            "(.*/)?module-info\\.class",
+            ".*\\.proto",
             "(com/)?google/(api|apps|cloud|geo|logging|shopping)/.*",
             "META-INF/(MANIFEST\\.MF|INDEX\\.LIST|[^/]*\\.(SF|RSA|DSA)|(maven|native|native-image|versions)/.*)"));
 
@@ -73,10 +77,12 @@ final class EmbeddedJar {
         EmbeddedJar program = new EmbeddedJar();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
             Path path = Path.of(entry);
-            if (entry.endsWith(".jar") && !JARS_LEFT_OUT.matcher(path.getFileName().toString()).matches()) program.add(path);
+            if (entry.endsWith(".jar")
+                    && !JARS_LEFT_OUT.matcher(path.getFileName().toString()).matches()) program.add(path);
         }
-        try (ZipFile own = ZipFile.builder().setPath(target).get(); ZipArchiveOutputStream out =
-                new ZipArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(temporary), 1 << 20))) {
+        try (ZipFile own = ZipFile.builder().setPath(target).get();
+                ZipArchiveOutputStream out = new ZipArchiveOutputStream(
+                        new BufferedOutputStream(Files.newOutputStream(temporary), 1 << 20))) {
             for (ZipArchiveEntry entry : Collections.list(own.getEntriesInPhysicalOrder())) {
                 // An incremental build sees its own previous output.
                 if (!entry.getName().startsWith(PREFIX)) out.addRawArchiveEntry(entry, own.getRawInputStream(entry));
@@ -93,7 +99,8 @@ final class EmbeddedJar {
             if (LEFT_OUT.matcher(name).matches()) continue;
             Source source = new Source(jar, entry);
             if (JOINED.matcher(name).matches()) {
-                joined.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(new String(source.read(), StandardCharsets.UTF_8));
+                joined.computeIfAbsent(name, _ -> new LinkedHashSet<>())
+                        .add(new String(source.read(), StandardCharsets.UTF_8));
             } else {
                 files.putIfAbsent(SharedNetty.name(name), source);
             }
@@ -101,8 +108,9 @@ final class EmbeddedJar {
     }
 
     private void writeTo(ZipArchiveOutputStream out) throws IOException {
-        StaticLambdas lambdas = new StaticLambdas(
-                ClassHierarchyResolver.ofResourceParsing(this::open).orElse(ClassHierarchyResolver.defaultResolver()).cached());
+        StaticLambdas lambdas = new StaticLambdas(ClassHierarchyResolver.ofResourceParsing(this::open)
+                .orElse(ClassHierarchyResolver.defaultResolver())
+                .cached());
         for (Map.Entry<String, Source> file : files.entrySet()) {
             String name = file.getKey();
             Source source = file.getValue();
@@ -113,10 +121,14 @@ final class EmbeddedJar {
             byte[] code = SharedNetty.use(source.read());
             Map<String, byte[]> written = name.startsWith("dev/") ? lambdas.write(code) : Map.of();
             if (written.isEmpty()) write(out, stored(name), code);
-            for (Map.Entry<String, byte[]> each : written.entrySet()) write(out, stored(each.getKey() + CLASS), each.getValue());
+            for (Map.Entry<String, byte[]> each : written.entrySet())
+                write(out, stored(each.getKey() + CLASS), each.getValue());
         }
         for (Map.Entry<String, Set<String>> text : joined.entrySet()) {
-            write(out, PREFIX + text.getKey(), String.join("\n", text.getValue()).getBytes(StandardCharsets.UTF_8));
+            write(
+                    out,
+                    PREFIX + text.getKey(),
+                    String.join("\n", text.getValue()).getBytes(StandardCharsets.UTF_8));
         }
     }
 

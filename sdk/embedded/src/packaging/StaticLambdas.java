@@ -1,5 +1,4 @@
 import java.lang.classfile.ClassBuilder;
-import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
@@ -8,7 +7,6 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
-import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.constant.ClassDesc;
@@ -37,10 +35,22 @@ final class StaticLambdas {
     private static final ClassDesc FACTORY = ClassDesc.of("java.lang.invoke.LambdaMetafactory");
     private static final String INSTANCE = "INSTANCE";
     private static final Map<ClassDesc, ClassDesc> WRAPPERS = Map.of(
-            ConstantDescs.CD_boolean, ConstantDescs.CD_Boolean, ConstantDescs.CD_byte, ConstantDescs.CD_Byte,
-            ConstantDescs.CD_char, ConstantDescs.CD_Character, ConstantDescs.CD_short, ConstantDescs.CD_Short,
-            ConstantDescs.CD_int, ConstantDescs.CD_Integer, ConstantDescs.CD_long, ConstantDescs.CD_Long,
-            ConstantDescs.CD_float, ConstantDescs.CD_Float, ConstantDescs.CD_double, ConstantDescs.CD_Double);
+            ConstantDescs.CD_boolean,
+            ConstantDescs.CD_Boolean,
+            ConstantDescs.CD_byte,
+            ConstantDescs.CD_Byte,
+            ConstantDescs.CD_char,
+            ConstantDescs.CD_Character,
+            ConstantDescs.CD_short,
+            ConstantDescs.CD_Short,
+            ConstantDescs.CD_int,
+            ConstantDescs.CD_Integer,
+            ConstantDescs.CD_long,
+            ConstantDescs.CD_Long,
+            ConstantDescs.CD_float,
+            ConstantDescs.CD_Float,
+            ConstantDescs.CD_double,
+            ConstantDescs.CD_Double);
 
     private final ClassFile format;
 
@@ -57,15 +67,26 @@ final class StaticLambdas {
      * @param actual instantiated type of that method
      * @param code the implementation method
      */
-    private record Site(MethodTypeDesc factory, String method, MethodTypeDesc erased, MethodTypeDesc actual, DirectMethodHandleDesc code) {
+    private record Site(
+            MethodTypeDesc factory,
+            String method,
+            MethodTypeDesc erased,
+            MethodTypeDesc actual,
+            DirectMethodHandleDesc code) {
         /** Returns the element's call site, or empty if it has none that can be precompiled. */
         static Optional<Site> in(CodeElement element) {
             if (!(element instanceof InvokeDynamicInstruction call)) return Optional.empty();
             DirectMethodHandleDesc bootstrap = call.bootstrapMethod();
-            if (!bootstrap.owner().equals(FACTORY) || !bootstrap.methodName().equals("metafactory")) return Optional.empty();
+            if (!bootstrap.owner().equals(FACTORY) || !bootstrap.methodName().equals("metafactory"))
+                return Optional.empty();
             List<ConstantDesc> about = call.bootstrapArgs();
-            return Optional.of(new Site(call.typeSymbol(), call.name().stringValue(), (MethodTypeDesc) about.get(0),
-                    (MethodTypeDesc) about.get(2), (DirectMethodHandleDesc) about.get(1))).filter(Site::isSimple);
+            return Optional.of(new Site(
+                            call.typeSymbol(),
+                            call.name().stringValue(),
+                            (MethodTypeDesc) about.get(0),
+                            (MethodTypeDesc) about.get(2),
+                            (DirectMethodHandleDesc) about.get(1)))
+                    .filter(Site::isSimple);
         }
 
         /** Returns the implementation method's type, including the receiver. */
@@ -82,7 +103,8 @@ final class StaticLambdas {
                 if (!isSame(factory.parameterType(i), target.parameterType(i))) return false;
             }
             for (int i = 0; i < erased.parameterCount(); i++) {
-                if (!converts(erased.parameterType(i), actual.parameterType(i), target.parameterType(captured + i))) return false;
+                if (!converts(erased.parameterType(i), actual.parameterType(i), target.parameterType(captured + i)))
+                    return false;
             }
             ClassDesc result = erased.returnType();
             return result.equals(ConstantDescs.CD_void) || converts(target.returnType(), actual.returnType(), result);
@@ -110,8 +132,10 @@ final class StaticLambdas {
         Set<String> opened = new HashSet<>();
         for (MethodModel method : model.methods()) {
             for (CodeElement each : method.code().map(CodeModel::elementList).orElse(List.of())) {
-                Site.in(each).filter(site -> isOwn(model, site)).ifPresent(
-                        site -> opened.add(site.code().methodName() + site.code().lookupDescriptor()));
+                Site.in(each)
+                        .filter(site -> isOwn(model, site))
+                        .ifPresent(site -> opened.add(
+                                site.code().methodName() + site.code().lookupDescriptor()));
             }
         }
         List<ClassTransform> added = new ArrayList<>();
@@ -132,18 +156,26 @@ final class StaticLambdas {
                 String name = target;
                 added.add(ClassTransform.endHandler(type -> bridge(type, name, site, isInterface)));
             }
-            written.put(model.thisClass().asInternalName() + "$$" + number, implementation(made, self, isInterface, target, site));
+            written.put(
+                    model.thisClass().asInternalName() + "$$" + number,
+                    implementation(made, self, isInterface, target, site));
             code.invokestatic(made, "of", site.factory());
         });
         byte[] first = format.transformClass(model, calls);
         if (written.isEmpty()) return Map.of();
         ClassTransform open = (type, element) -> {
             if (element instanceof MethodModel method
-                    && opened.contains(method.methodName().stringValue() + method.methodType().stringValue())) {
-                int flags = method.flags().flagsMask() & ~ClassFile.ACC_PRIVATE | (isInterface ? ClassFile.ACC_PUBLIC : 0);
-                type.withMethod(method.methodName(), method.methodType(), flags, copy -> method.forEach(part -> {
-                    if (!(part instanceof java.lang.classfile.AccessFlags)) copy.with(part);
-                }));
+                    && opened.contains(method.methodName().stringValue()
+                            + method.methodType().stringValue())) {
+                int flags =
+                        method.flags().flagsMask() & ~ClassFile.ACC_PRIVATE | (isInterface ? ClassFile.ACC_PUBLIC : 0);
+                type.withMethod(
+                        method.methodName(),
+                        method.methodType(),
+                        flags,
+                        copy -> method.forEach(part -> {
+                            if (!(part instanceof java.lang.classfile.AccessFlags)) copy.with(part);
+                        }));
             } else {
                 type.with(element);
             }
@@ -156,8 +188,11 @@ final class StaticLambdas {
     /** Returns whether the implementation is a compiler-generated static lambda method of this class. */
     private static boolean isOwn(ClassModel model, Site site) {
         DirectMethodHandleDesc.Kind kind = site.code().kind();
-        boolean isStatic = kind == DirectMethodHandleDesc.Kind.STATIC || kind == DirectMethodHandleDesc.Kind.INTERFACE_STATIC;
-        return isStatic && site.code().owner().equals(model.thisClass().asSymbol()) && site.code().methodName().startsWith("lambda$");
+        boolean isStatic =
+                kind == DirectMethodHandleDesc.Kind.STATIC || kind == DirectMethodHandleDesc.Kind.INTERFACE_STATIC;
+        return isStatic
+                && site.code().owner().equals(model.thisClass().asSymbol())
+                && site.code().methodName().startsWith("lambda$");
     }
 
     /** Adds a static bridge method to the host class, for a target that other classes may not be able to access. */
@@ -210,8 +245,15 @@ final class StaticLambdas {
             });
             if (factory.parameterCount() == 0) {
                 type.withField(INSTANCE, made, ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_FINAL);
-                type.withMethodBody("<clinit>", ConstantDescs.MTD_void, ClassFile.ACC_STATIC,
-                        code -> code.new_(made).dup().invokespecial(made, "<init>", constructor).putstatic(made, INSTANCE, made).return_());
+                type.withMethodBody(
+                        "<clinit>",
+                        ConstantDescs.MTD_void,
+                        ClassFile.ACC_STATIC,
+                        code -> code.new_(made)
+                                .dup()
+                                .invokespecial(made, "<init>", constructor)
+                                .putstatic(made, INSTANCE, made)
+                                .return_());
             }
             type.withMethodBody("of", factory, ClassFile.ACC_STATIC, code -> {
                 if (factory.parameterCount() == 0) {
@@ -227,11 +269,15 @@ final class StaticLambdas {
                 code.invokespecial(made, "<init>", constructor).areturn();
             });
             type.withMethodBody(
-                    site.method(), site.erased(), ClassFile.ACC_PUBLIC, code -> call(code, made, host, isInterface, target, site));
+                    site.method(),
+                    site.erased(),
+                    ClassFile.ACC_PUBLIC,
+                    code -> call(code, made, host, isInterface, target, site));
         });
     }
 
-    private static void call(CodeBuilder code, ClassDesc made, ClassDesc host, boolean isInterface, String target, Site site) {
+    private static void call(
+            CodeBuilder code, ClassDesc made, ClassDesc host, boolean isInterface, String target, Site site) {
         MethodTypeDesc type = site.target();
         int captured = site.factory().parameterCount();
         for (int i = 0; i < captured; i++) {
@@ -252,7 +298,7 @@ final class StaticLambdas {
             switch (TypeKind.from(type.returnType()).slotSize()) {
                 case 1 -> code.pop();
                 case 2 -> code.pop2();
-                default -> { }
+                default -> {}
             }
         } else {
             convert(code, type.returnType(), result);

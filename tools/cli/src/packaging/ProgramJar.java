@@ -30,7 +30,8 @@ import java.util.zip.Inflater;
  * and license texts are concatenated; the licenses must be redistributed.
  */
 final class ProgramJar {
-    private static final Pattern LEFT_OUT = Pattern.compile(String.join("|",
+    private static final Pattern LEFT_OUT = Pattern.compile(String.join(
+            "|",
             ".*/", // directories
             "(.*/)?module-info\\.class",
             // Native code for platforms that servers do not run on; 10 to 20 MB each for RocksDB.
@@ -53,11 +54,14 @@ final class ProgramJar {
      * Large native libraries are placed next to the jar; otherwise the process would have to extract them to disk on
      * every start.
      */
-    private static final Pattern NATIVE = Pattern.compile("(META-INF/native/)?lib(rocksdbjni|io_grpc_netty_shaded_netty_tcnative).*");
+    private static final Pattern NATIVE =
+            Pattern.compile("(META-INF/native/)?lib(rocksdbjni|io_grpc_netty_shaded_netty_tcnative).*");
 
     /** Ratis shades gRPC, Netty and Guava. Master traffic uses our own transport, so little of that code is needed. */
     private static final Pattern RATIS_JAR = Pattern.compile("ratis-.*");
-    private static final Pattern RATIS_LEFT_OUT = Pattern.compile(String.join("|",
+
+    private static final Pattern RATIS_LEFT_OUT = Pattern.compile(String.join(
+            "|",
             "META-INF/native/.*",
             "org/apache/ratis/(test|proto/(grpc|netty))/.*",
             "org/apache/ratis/thirdparty/com/google/(gson|thirdparty|protobuf/(util|compiler))/.*",
@@ -109,7 +113,8 @@ final class ProgramJar {
         boolean ratis = RATIS_JAR.matcher(jar.getFileName().toString()).matches();
         for (JarEntry entry : JarEntry.all(jar)) {
             String name = entry.name();
-            if (LEFT_OUT.matcher(name).matches() || ratis && RATIS_LEFT_OUT.matcher(name).matches()) continue;
+            if (LEFT_OUT.matcher(name).matches()
+                    || ratis && RATIS_LEFT_OUT.matcher(name).matches()) continue;
             if (NATIVE.matcher(name).matches()) {
                 Files.write(libraries.resolve(name.substring(name.lastIndexOf('/') + 1)), entry.content());
             } else if (JOINED.matcher(name).matches()) {
@@ -137,7 +142,8 @@ final class ProgramJar {
         static List<JarEntry> all(Path jar) throws IOException {
             ByteBuffer file;
             try (FileChannel channel = FileChannel.open(jar)) {
-                file = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()).order(ByteOrder.LITTLE_ENDIAN);
+                file = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size())
+                        .order(ByteOrder.LITTLE_ENDIAN);
             }
             int end = file.limit() - DIRECTORY_END_BYTES;
             while (end >= 0 && file.getInt(end) != DIRECTORY_END) end--;
@@ -150,10 +156,22 @@ final class ProgramJar {
                 byte[] name = new byte[file.getShort(at + 28)];
                 file.get(at + 46, name);
                 int local = file.getInt(at + 42);
-                int data = local + 30 + Short.toUnsignedInt(file.getShort(local + 26)) + Short.toUnsignedInt(file.getShort(local + 28));
-                byPlace.put(local, new JarEntry(new String(name, StandardCharsets.UTF_8), file.getShort(at + 10), file.getInt(at + 16),
-                        file.getInt(at + 24), file.slice(data, file.getInt(at + 20))));
-                at += 46 + name.length + Short.toUnsignedInt(file.getShort(at + 30)) + Short.toUnsignedInt(file.getShort(at + 32));
+                int data = local
+                        + 30
+                        + Short.toUnsignedInt(file.getShort(local + 26))
+                        + Short.toUnsignedInt(file.getShort(local + 28));
+                byPlace.put(
+                        local,
+                        new JarEntry(
+                                new String(name, StandardCharsets.UTF_8),
+                                file.getShort(at + 10),
+                                file.getInt(at + 16),
+                                file.getInt(at + 24),
+                                file.slice(data, file.getInt(at + 20))));
+                at += 46
+                        + name.length
+                        + Short.toUnsignedInt(file.getShort(at + 30))
+                        + Short.toUnsignedInt(file.getShort(at + 32));
             }
             return List.copyOf(byPlace.values());
         }
@@ -167,7 +185,8 @@ final class ProgramJar {
             try (Inflater inflater = new Inflater(true)) {
                 inflater.setInput(packed.duplicate());
                 int length = 0;
-                while (length < bytes && !inflater.finished()) length += inflater.inflate(content, length, bytes - length);
+                while (length < bytes && !inflater.finished())
+                    length += inflater.inflate(content, length, bytes - length);
                 return content;
             } catch (DataFormatException damaged) {
                 throw new IOException(name + " is corrupt", damaged);
@@ -204,9 +223,19 @@ final class ProgramJar {
             byte[] path = entry.name.getBytes(StandardCharsets.UTF_8);
             byte[] packed = new byte[entry.packed.remaining()];
             entry.packed.duplicate().get(packed);
-            byte[] common = little(26).putShort(VERSION).putShort(UTF_8_NAMES).putShort((short) entry.method).putInt(NO_TIME)
-                    .putInt(entry.crc).putInt(packed.length).putInt(entry.bytes).putShort((short) path.length).putShort((short) 0).array();
-            directory.writeBytes(little(6).putInt(DIRECTORY_ENTRY).putShort(VERSION).array());
+            byte[] common = little(26)
+                    .putShort(VERSION)
+                    .putShort(UTF_8_NAMES)
+                    .putShort((short) entry.method)
+                    .putInt(NO_TIME)
+                    .putInt(entry.crc)
+                    .putInt(packed.length)
+                    .putInt(entry.bytes)
+                    .putShort((short) path.length)
+                    .putShort((short) 0)
+                    .array();
+            directory.writeBytes(
+                    little(6).putInt(DIRECTORY_ENTRY).putShort(VERSION).array());
             directory.writeBytes(common);
             directory.writeBytes(little(14).putInt(10, position).array());
             directory.writeBytes(path);
@@ -230,8 +259,15 @@ final class ProgramJar {
         public void close() throws IOException {
             try (out) {
                 out.write(directory.toByteArray());
-                out.write(little(JarEntry.DIRECTORY_END_BYTES).putInt(JarEntry.DIRECTORY_END).putInt(0).putShort((short) count)
-                        .putShort((short) count).putInt(directory.size()).putInt(position).putShort((short) 0).array());
+                out.write(little(JarEntry.DIRECTORY_END_BYTES)
+                        .putInt(JarEntry.DIRECTORY_END)
+                        .putInt(0)
+                        .putShort((short) count)
+                        .putShort((short) count)
+                        .putInt(directory.size())
+                        .putInt(position)
+                        .putShort((short) 0)
+                        .array());
             }
         }
     }

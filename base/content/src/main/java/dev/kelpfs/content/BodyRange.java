@@ -8,7 +8,8 @@ package dev.kelpfs.content;
  */
 public record BodyRange(long start, long length) {
     public BodyRange {
-        if (start < 0 || length < 1) throw new IllegalArgumentException("invalid range: length " + length + ", start " + start);
+        if (start < 0 || length < 1)
+            throw new IllegalArgumentException("invalid range: length " + length + ", start " + start);
     }
 
     /** Returns the {@code Content-Range} value for a body of {@code total} bytes. */

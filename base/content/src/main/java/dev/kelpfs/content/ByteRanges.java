@@ -11,6 +11,7 @@ public final class ByteRanges {
     private static final String UNIT = "bytes=";
     /** Sentinel for an omitted number. */
     private static final long ABSENT = -1;
+
     private static final long MALFORMED = -2;
 
     private ByteRanges() {}
@@ -79,7 +80,10 @@ public final class ByteRanges {
     }
 
     private static boolean isMalformed(long first, long last) {
-        return first == MALFORMED || last == MALFORMED || (first == ABSENT && last == ABSENT) || (last != ABSENT && first > last);
+        return first == MALFORMED
+                || last == MALFORMED
+                || (first == ABSENT && last == ABSENT)
+                || (last != ABSENT && first > last);
     }
 
     /** Parses decimal digits, saturating at {@code Long.MAX_VALUE}. */

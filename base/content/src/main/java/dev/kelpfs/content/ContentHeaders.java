@@ -32,7 +32,9 @@ public final class ContentHeaders {
      *     file extension; failing that, the header is left unset and {@link RangeResponses} sniffs the content
      */
     public static void typeAndName(Response response, String name, String mime, ResponseOptions options) {
-        String type = mime.isEmpty() || mime.startsWith(OCTET_STREAM) ? TypesByExtension.ofName(name).orElse("") : mime;
+        String type = mime.isEmpty() || mime.startsWith(OCTET_STREAM)
+                ? TypesByExtension.ofName(name).orElse("")
+                : mime;
         if (!type.isEmpty()) response.header(CONTENT_TYPE, HeaderText.toWire(type));
         response.header(ACCEPT_RANGES, BYTES);
         options.applyTo(response);

@@ -37,8 +37,10 @@ public final class InFlightLimiter {
     /** One token per waiting request. This field and the following are guarded by {@code lock}. */
     @GuardedBy("lock")
     private final Deque<Object> waiting = new ArrayDeque<>();
+
     @GuardedBy("lock")
     private long inFlightBytes;
+
     @GuardedBy("lock")
     private int inFlight;
 
@@ -127,9 +129,13 @@ public final class InFlightLimiter {
             if (!waits) onWait.run();
             waits = true;
             if (left <= 0) {
-                throw new HttpException(TOO_MANY_REQUESTS, "too many requests in flight: " + of(inFlight, limitRequests) + " requests, " + of(inFlightBytes, limitBytes) + " bytes; try again later");
+                throw new HttpException(
+                        TOO_MANY_REQUESTS,
+                        "too many requests in flight: " + of(inFlight, limitRequests) + " requests, "
+                                + of(inFlightBytes, limitBytes) + " bytes; try again later");
             }
-            if (abandoned.getAsBoolean()) throw new HttpException(CLIENT_CLOSED_REQUEST, "client disconnected while its request was queued");
+            if (abandoned.getAsBoolean())
+                throw new HttpException(CLIENT_CLOSED_REQUEST, "client disconnected while its request was queued");
             long slice = Math.min(left, CHECK_NANOS);
             left -= slice - decreased.awaitNanos(slice);
         }

@@ -14,7 +14,7 @@ import java.util.Arrays;
 public record InMemoryContent(byte[] content, Runnable onClose) implements ContentSource {
     /** Creates content that needs no cleanup. */
     public InMemoryContent(byte[] content) {
-        this(content, () -> { });
+        this(content, () -> {});
     }
 
     @Override

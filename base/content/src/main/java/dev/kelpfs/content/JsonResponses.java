@@ -11,7 +11,8 @@ public final class JsonResponses {
 
     public static Response of(Request request, int status, JsonObject json) {
         String text = json.toString();
-        boolean pretty = !request.rawQuery().isEmpty() && !request.query().first("pretty").orElse("").isEmpty();
+        boolean pretty = !request.rawQuery().isEmpty()
+                && !request.query().first("pretty").orElse("").isEmpty();
         return Response.json(status, pretty ? JsonText.indented(text) : text);
     }
 

@@ -26,7 +26,8 @@ record MultipartRanges(List<BodyRange> ranges, long total, String boundary, Stri
     /** Returns the length of the whole body. */
     long bytes() {
         long bytes = tail().length;
-        for (int i = 0; i < ranges.size(); i++) bytes += head(i).length + ranges.get(i).length();
+        for (int i = 0; i < ranges.size(); i++)
+            bytes += head(i).length + ranges.get(i).length();
         return bytes;
     }
 }

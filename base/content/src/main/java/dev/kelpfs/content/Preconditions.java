@@ -42,7 +42,8 @@ public final class Preconditions {
             if (!matches(noneMatch, tag, true)) return Outcome.PROCEED;
             return request.isRead() ? Outcome.NOT_MODIFIED : Outcome.FAILED;
         }
-        boolean unchanged = request.isRead() && modifiedEpochSeconds != 0
+        boolean unchanged = request.isRead()
+                && modifiedEpochSeconds != 0
                 && modifiedEpochSeconds <= secondsIn(headers, HttpHeaderNames.IF_MODIFIED_SINCE, Long.MIN_VALUE);
         return unchanged ? Outcome.NOT_MODIFIED : Outcome.PROCEED;
     }
@@ -50,7 +51,8 @@ public final class Preconditions {
     /** Returns whether {@code If-Match} or {@code If-Unmodified-Since} fails, requiring a 412 response. */
     public static boolean isFailed(Request request, String tag, long modifiedEpochSeconds) {
         HttpHeaders headers = request.headers();
-        boolean isConditional = headers.contains(HttpHeaderNames.IF_MATCH) || headers.contains(HttpHeaderNames.IF_UNMODIFIED_SINCE);
+        boolean isConditional =
+                headers.contains(HttpHeaderNames.IF_MATCH) || headers.contains(HttpHeaderNames.IF_UNMODIFIED_SINCE);
         return isConditional && check(request, tag, modifiedEpochSeconds) == Outcome.FAILED;
     }
 

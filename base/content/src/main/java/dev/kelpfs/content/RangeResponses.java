@@ -59,9 +59,11 @@ public final class RangeResponses {
     public Response of(Request request, ByteBuf data, ByteBufAllocator buffers, Consumer<Response> headers) {
         boolean transferred = false;
         try {
-            if (HttpMethod.HEAD.equals(request.method())) return withHeaders(OK, headers).headLength(data.readableBytes());
+            if (HttpMethod.HEAD.equals(request.method()))
+                return withHeaders(OK, headers).headLength(data.readableBytes());
             String range = range(request, headers);
-            if (range != null) return ranged(ByteRanges.parse(range, data.readableBytes(), rules), data, buffers, headers);
+            if (range != null)
+                return ranged(ByteRanges.parse(range, data.readableBytes(), rules), data, buffers, headers);
             Response response = whole(data, headers);
             transferred = true;
             return response;
@@ -88,7 +90,9 @@ public final class RangeResponses {
                 response.body(body);
                 for (int i = 0; i < ranges.size(); i++) {
                     body.writeBytes(parts.head(i));
-                    body.writeBytes(data, data.readerIndex() + (int) ranges.get(i).start(), (int) ranges.get(i).length());
+                    body.writeBytes(
+                            data, data.readerIndex() + (int) ranges.get(i).start(), (int)
+                                    ranges.get(i).length());
                 }
                 body.writeBytes(parts.tail());
                 yield response;
@@ -102,7 +106,8 @@ public final class RangeResponses {
      *
      * @param content the content; ownership passes to this method and the response it returns
      */
-    public Response of(Request request, ContentSource content, Consumer<Response> headers) throws IOException, InterruptedException {
+    public Response of(Request request, ContentSource content, Consumer<Response> headers)
+            throws IOException, InterruptedException {
         boolean transferred = false;
         try {
             long total = content.bytes();
@@ -128,7 +133,8 @@ public final class RangeResponses {
         return switch (range == null ? new Requested.Whole() : ByteRanges.parse(range, total, rules)) {
             case Requested.One(var one) -> one(one, total, headers).headLength(one.length());
             case Requested.Unsatisfiable _ -> unsatisfiable(total, headers);
-            case Requested.Whole _, Requested.Several _ -> withHeaders(OK, headers).headLength(total);
+            case Requested.Whole _, Requested.Several _ ->
+                withHeaders(OK, headers).headLength(total);
         };
     }
 
@@ -144,17 +150,21 @@ public final class RangeResponses {
         // A weak tag only promises semantic equivalence, and a date cannot distinguish the plain representation from
         // the compressed one.
         boolean variesByEncoding = current.header(HttpHeaderNames.VARY)
-                .filter(HttpHeaderNames.ACCEPT_ENCODING::contentEqualsIgnoreCase).isPresent();
-        boolean same = !version.startsWith("W/") && Stream.of(HttpHeaderNames.ETAG, HttpHeaderNames.LAST_MODIFIED)
-                .limit(variesByEncoding ? 1 : 2)
-                .flatMap(name -> current.header(name).stream()).anyMatch(header -> version.strip().contentEquals(header));
+                .filter(HttpHeaderNames.ACCEPT_ENCODING::contentEqualsIgnoreCase)
+                .isPresent();
+        boolean same = !version.startsWith("W/")
+                && Stream.of(HttpHeaderNames.ETAG, HttpHeaderNames.LAST_MODIFIED)
+                        .limit(variesByEncoding ? 1 : 2)
+                        .flatMap(name -> current.header(name).stream())
+                        .anyMatch(header -> version.strip().contentEquals(header));
         return same ? range : null;
     }
 
     private static Response stream(Response response, ContentSource content, long from, long count)
             throws IOException, InterruptedException {
         if (wantsSniffing(response) && count > 0) {
-            response.header(CONTENT_TYPE, ContentSniffer.sniff(content.peek(from, (int) Math.min(ContentSniffer.BYTES, count))));
+            response.header(CONTENT_TYPE, ContentSniffer.sniff(content.peek(from, (int)
+                    Math.min(ContentSniffer.BYTES, count))));
         }
         return response.stream(count, sink -> {
             try (content) {
@@ -195,15 +205,19 @@ public final class RangeResponses {
         byte[] boundary = new byte[BOUNDARY_BYTES];
         random.nextBytes(boundary);
         String type = response.header(CONTENT_TYPE).map(CharSequence::toString).orElse("");
-        MultipartRanges parts = new MultipartRanges(ranges, total, HexFormat.of().formatHex(boundary), type);
+        MultipartRanges parts =
+                new MultipartRanges(ranges, total, HexFormat.of().formatHex(boundary), type);
         response.header(CONTENT_TYPE, "multipart/byteranges; boundary=" + parts.boundary());
         return parts;
     }
 
     private static Response unsatisfiable(long total, Consumer<Response> headers) {
-        return withHeaders(NOT_SATISFIABLE, headers).header(CONTENT_RANGE, "bytes */" + total)
-                .header(CONTENT_TYPE, Response.TEXT_TYPE).header("X-Content-Type-Options", "nosniff")
-                .removeHeader(HttpHeaderNames.CONTENT_ENCODING).body("invalid range\n");
+        return withHeaders(NOT_SATISFIABLE, headers)
+                .header(CONTENT_RANGE, "bytes */" + total)
+                .header(CONTENT_TYPE, Response.TEXT_TYPE)
+                .header("X-Content-Type-Options", "nosniff")
+                .removeHeader(HttpHeaderNames.CONTENT_ENCODING)
+                .body("invalid range\n");
     }
 
     private static Response withHeaders(int status, Consumer<Response> headers) {
@@ -220,6 +234,7 @@ public final class RangeResponses {
     }
 
     private static boolean wantsSniffing(Response response) {
-        return response.header(CONTENT_TYPE).isEmpty() && response.header(HttpHeaderNames.CONTENT_ENCODING).isEmpty();
+        return response.header(CONTENT_TYPE).isEmpty()
+                && response.header(HttpHeaderNames.CONTENT_ENCODING).isEmpty();
     }
 }

@@ -25,8 +25,10 @@ public final class ContentServer implements AutoCloseable {
 
     public ContentServer(Routes.Builder routes) throws IOException {
         runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
-        server = HttpServer.start(runtime,
-                HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))), routes.build());
+        server = HttpServer.start(
+                runtime,
+                HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
+                routes.build());
     }
 
     /**

@@ -28,8 +28,11 @@ class InFlightLimiterTest {
             });
             assertThat(held.await(60, TimeUnit.SECONDS)).isTrue();
             disconnected.set(true);
-            assertThatThrownBy(() -> waiting.get(60, TimeUnit.SECONDS)).cause()
-                    .isInstanceOfSatisfying(HttpException.class, gone -> assertThat(gone.status()).isEqualTo(499));
+            assertThatThrownBy(() -> waiting.get(60, TimeUnit.SECONDS))
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            HttpException.class,
+                            gone -> assertThat(gone.status()).isEqualTo(499));
             assertThat(limiter.inFlightBytes()).isEqualTo(2000);
         }
     }
@@ -40,7 +43,8 @@ class InFlightLimiterTest {
         limiter.acquire(2000, () -> false);
         assertThat(limiter.isFull()).isTrue();
         assertThatThrownBy(() -> limiter.acquire(1, () -> false))
-                .isInstanceOfSatisfying(HttpException.class, late -> assertThat(late.status()).isEqualTo(429));
+                .isInstanceOfSatisfying(
+                        HttpException.class, late -> assertThat(late.status()).isEqualTo(429));
         limiter.release(2000);
         assertThat(limiter.isFull()).isFalse();
         limiter.acquire(1, () -> false);
@@ -49,11 +53,13 @@ class InFlightLimiterTest {
 
     @Test
     void limitsRequestCount() throws Exception {
-        InFlightLimiter limiter = new InFlightLimiter(0, 2, Duration.ofMillis(1), () -> { });
+        InFlightLimiter limiter = new InFlightLimiter(0, 2, Duration.ofMillis(1), () -> {});
         limiter.acquire(1 << 30, () -> false);
         assertThat(limiter.isFull()).isFalse();
         limiter.acquire(0, () -> false);
-        assertThatThrownBy(() -> limiter.acquire(0, () -> false)).isInstanceOf(HttpException.class).hasMessageContaining("2 of 2");
+        assertThatThrownBy(() -> limiter.acquire(0, () -> false))
+                .isInstanceOf(HttpException.class)
+                .hasMessageContaining("2 of 2");
         limiter.release(0);
         limiter.acquire(0, () -> false);
         assertThat(limiter.isFull()).isTrue();

@@ -30,7 +30,10 @@ class ReadResponsesTest {
         RangeResponses ranges = new RangeResponses(RangeRules.STANDARD, new SplittableRandom(1));
         server = new ContentServer(Routes.builder()
                 .any("/file", EventLoopHandler.blocking(request -> read(request, ranges)))
-                .any("/missing", EventLoopHandler.blocking(request -> Response.text(200, Preconditions.check(request, "", 0).name()))));
+                .any(
+                        "/missing",
+                        EventLoopHandler.blocking(request -> Response.text(
+                                200, Preconditions.check(request, "", 0).name()))));
     }
 
     @AfterAll
@@ -42,42 +45,51 @@ class ReadResponsesTest {
         return switch (Preconditions.check(request, TAG, MODIFIED)) {
             case NOT_MODIFIED -> Response.of(304);
             case FAILED -> Response.of(412);
-            case PROCEED -> ranges.of(request, new InMemoryContent("0123456789".getBytes(US_ASCII)), response -> {
-                response.header("ETag", TAG);
-                ContentHeaders.lastModified(response, MODIFIED);
-                ContentHeaders.typeAndName(response, "a b.txt", "", ResponseOptions.of(request));
-            });
+            case PROCEED ->
+                ranges.of(request, new InMemoryContent("0123456789".getBytes(US_ASCII)), response -> {
+                    response.header("ETag", TAG);
+                    ContentHeaders.lastModified(response, MODIFIED);
+                    ContentHeaders.typeAndName(response, "a b.txt", "", ResponseOptions.of(request));
+                });
         };
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '~', value = {
-        "GET | If-Match            | \"a,b\"               | 200",
-        "GET | If-Match            | *                     | 200",
-        "GET | If-Match            | a,b                   | 412",
-        "GET | If-Match            | \"x\", \"a,b\"        | 200",
-        "GET | If-Match            | W/\"a,b\"             | 412",
-        "GET | If-Match            | \"x\"                 | 412",
-        "GET | If-Unmodified-Since | " + DATE + "          | 200",
-        "GET | If-Unmodified-Since | " + EARLIER + "       | 412",
-        "GET | If-Unmodified-Since | yesterday             | 200",
-        "GET | If-None-Match       | \"x\", W/\"a,b\"      | 304",
-        "GET | If-None-Match       | *                     | 304",
-        "GET | If-None-Match       | \"a\"                 | 200",
-        "PUT | If-None-Match       | *                     | 412",
-        "GET | If-Modified-Since   | " + DATE + "          | 304",
-        "GET | If-Modified-Since   | " + EARLIER + "       | 200",
-        "PUT | If-Modified-Since   | " + DATE + "          | 200",
-    })
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            value = {
+                "GET | If-Match            | \"a,b\"               | 200",
+                "GET | If-Match            | *                     | 200",
+                "GET | If-Match            | a,b                   | 412",
+                "GET | If-Match            | \"x\", \"a,b\"        | 200",
+                "GET | If-Match            | W/\"a,b\"             | 412",
+                "GET | If-Match            | \"x\"                 | 412",
+                "GET | If-Unmodified-Since | " + DATE + "          | 200",
+                "GET | If-Unmodified-Since | " + EARLIER + "       | 412",
+                "GET | If-Unmodified-Since | yesterday             | 200",
+                "GET | If-None-Match       | \"x\", W/\"a,b\"      | 304",
+                "GET | If-None-Match       | *                     | 304",
+                "GET | If-None-Match       | \"a\"                 | 200",
+                "PUT | If-None-Match       | *                     | 412",
+                "GET | If-Modified-Since   | " + DATE + "          | 304",
+                "GET | If-Modified-Since   | " + EARLIER + "       | 200",
+                "PUT | If-Modified-Since   | " + DATE + "          | 200",
+            })
     void evaluatesPreconditions(String method, String header, String value, int status) throws Exception {
         assertThat(server.send(method, "/file", "", header, value).statusCode()).isEqualTo(status);
     }
 
     @Test
     void etagsOverrideDatesAndMissingFileNeverMatches() throws Exception {
-        assertThat(server.send("GET", "/file", "", "If-None-Match", "\"x\"", "If-Modified-Since", DATE).statusCode()).isEqualTo(200);
-        assertThat(server.send("GET", "/file", "", "If-Match", TAG, "If-Unmodified-Since", EARLIER).statusCode()).isEqualTo(200);
-        assertThat(server.send("PUT", "/missing", "", "If-None-Match", "*").body()).isEqualTo("PROCEED");
+        assertThat(server.send("GET", "/file", "", "If-None-Match", "\"x\"", "If-Modified-Since", DATE)
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(server.send("GET", "/file", "", "If-Match", TAG, "If-Unmodified-Since", EARLIER)
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(server.send("PUT", "/missing", "", "If-None-Match", "*").body())
+                .isEqualTo("PROCEED");
         assertThat(server.send("PUT", "/missing", "", "If-Match", "*").body()).isEqualTo("FAILED");
     }
 
@@ -89,7 +101,9 @@ class ReadResponsesTest {
         HttpResponse<String> part = server.send("GET", "/file", "", "Range", "bytes=8-", "If-Range", TAG);
         assertThat(part.body()).isEqualTo("89");
         assertThat(part.headers().firstValue("Content-Range")).contains("bytes 8-9/10");
-        assertThat(server.send("GET", "/file", "", "Range", "bytes=8-", "If-Range", "\"x\"").body()).isEqualTo("0123456789");
+        assertThat(server.send("GET", "/file", "", "Range", "bytes=8-", "If-Range", "\"x\"")
+                        .body())
+                .isEqualTo("0123456789");
     }
 
     @Test

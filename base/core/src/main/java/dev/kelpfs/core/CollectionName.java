@@ -17,13 +17,18 @@ public record CollectionName(String text) implements Comparable<CollectionName> 
 
     public CollectionName {
         // Skip encoding for short names: one char is at most 3 bytes of UTF-8.
-        if (text.length() > MAX_BYTES / 3 && (text.length() > MAX_BYTES || text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES)) {
-            throw new IllegalArgumentException("collection name exceeds " + MAX_BYTES + " bytes: \"" + text.substring(0, SHOWN_CHARS).replaceAll("\\p{Cntrl}", "?") + "...\" (" + text.length() + " characters)");
+        if (text.length() > MAX_BYTES / 3
+                && (text.length() > MAX_BYTES || text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES)) {
+            throw new IllegalArgumentException("collection name exceeds " + MAX_BYTES + " bytes: \""
+                    + text.substring(0, SHOWN_CHARS).replaceAll("\\p{Cntrl}", "?") + "...\" (" + text.length()
+                    + " characters)");
         }
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '/' || c == '\\' || c < ' ' || c == 0x7f) {
-                throw new IllegalArgumentException("collection name must not contain a slash, backslash or control character, got \"" + text.replaceAll("\\p{Cntrl}", "?") + "\"");
+                throw new IllegalArgumentException(
+                        "collection name must not contain a slash, backslash or control character, got \""
+                                + text.replaceAll("\\p{Cntrl}", "?") + "\"");
             }
         }
         if (text.equals(".") || text.equals("..")) {

@@ -11,8 +11,10 @@ import java.util.Map;
  */
 public final class ConnectionSlots {
     private final int maxConnections;
+
     @GuardedBy("this")
     private final Map<InetAddress, Integer> byAddress = new HashMap<>();
+
     @GuardedBy("this")
     private int taken;
 

@@ -46,7 +46,8 @@ public final class DriverLibraries {
                 if (filter.test(provider)) return provider;
             }
         } catch (ServiceConfigurationError | LinkageError broken) {
-            throw new IOException("cannot load the jars in " + loader().getName() + " for " + purpose + ": " + broken, broken);
+            throw new IOException(
+                    "cannot load the jars in " + loader().getName() + " for " + purpose + ": " + broken, broken);
         }
         throw new IOException("no driver jar for " + purpose + " found in " + loader().getName() + "; " + REMEDY);
     }

@@ -26,7 +26,8 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
     public static FileId parse(String text) {
         int comma = text.indexOf(',');
         if (comma <= 0) {
-            throw new IllegalArgumentException("invalid file id \"" + text + "\"; expected a form such as 3,01637037d6");
+            throw new IllegalArgumentException(
+                    "invalid file id \"" + text + "\"; expected a form such as 3,01637037d6");
         }
         return of(VolumeId.parse(text.substring(0, comma)), text.substring(comma + 1));
     }
@@ -91,7 +92,10 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
         int firstDigit = from;
         while (firstDigit < text.length() - 1 && text.charAt(firstDigit) == '0') firstDigit++;
         if (text.length() - firstDigit <= MAX_DELTA_DIGITS) return Long.parseLong(text, firstDigit, text.length(), 10);
-        throw badKey(text, "the suffix after the underscore must be less than " + MAX_COUNT + ", the maximum number of ids per assign request");
+        throw badKey(
+                text,
+                "the suffix after the underscore must be less than " + MAX_COUNT
+                        + ", the maximum number of ids per assign request");
     }
 
     private static IllegalArgumentException badKey(String text, String reason) {

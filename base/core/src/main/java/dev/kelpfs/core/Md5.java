@@ -28,7 +28,8 @@ public final class Md5 {
         try {
             return MessageDigest.getInstance("MD5");
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("MD5 is unavailable, although every Java platform must provide it", missing);
+            throw new IllegalStateException(
+                    "MD5 is unavailable, although every Java platform must provide it", missing);
         }
     }
 }

@@ -31,10 +31,12 @@ public final class PeriodicTask implements AutoCloseable {
     /** This field and the next are guarded by {@code this}. */
     @GuardedBy("this")
     private boolean isSleeping;
+
     @GuardedBy("this")
     private boolean interruptsAction = true;
     /** Confined to the task's thread. */
     private boolean isFailing;
+
     private boolean runsImmediately;
 
     /**
@@ -44,7 +46,8 @@ public final class PeriodicTask implements AutoCloseable {
      * @param threads creates the thread, which exits when the task is closed
      * @param delay supplies the delay before each run
      */
-    public PeriodicTask(String description, ThreadFactory threads, Ticker ticker, Supplier<Duration> delay, Action action) {
+    public PeriodicTask(
+            String description, ThreadFactory threads, Ticker ticker, Supplier<Duration> delay, Action action) {
         this.description = description;
         this.ticker = ticker;
         this.delay = delay;

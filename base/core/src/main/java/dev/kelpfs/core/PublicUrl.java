@@ -33,10 +33,12 @@ public final class PublicUrl {
     public static void check(String address) {
         int start = hasScheme(address) ? address.indexOf(SCHEME_END) + SCHEME_END.length() : 0;
         boolean isWeb = start == 0 || address.startsWith("http://") || address.startsWith("https://");
-        boolean isClean = address.chars().allMatch(c -> c > ' ' && c < 0x7f && c != '?' && c != '#' && c != '"' && c != '<' && c != '>');
+        boolean isClean = address.chars()
+                .allMatch(c -> c > ' ' && c < 0x7f && c != '?' && c != '#' && c != '"' && c != '<' && c != '>');
         if (isWeb && isClean && start < address.length() && address.charAt(start) != '/') return;
         throw new IllegalArgumentException(
-                "publicUrl must be host:port or a URL without a query, such as https://cdn.example.org/v2," + " got \"" + address + "\"");
+                "publicUrl must be host:port or a URL without a query, such as https://cdn.example.org/v2, got \""
+                        + address + "\"");
     }
 
     private static boolean hasScheme(String address) {

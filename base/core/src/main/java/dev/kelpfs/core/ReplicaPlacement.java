@@ -12,9 +12,14 @@ public record ReplicaPlacement(int otherDataCenters, int otherRacks, int otherSe
     public static final ReplicaPlacement SINGLE = new ReplicaPlacement(0, 0, 0);
 
     public ReplicaPlacement {
-        if (otherDataCenters < 0 || otherRacks < 0 || otherRacks > 9 || otherServers < 0 || otherServers > 9
+        if (otherDataCenters < 0
+                || otherRacks < 0
+                || otherRacks > 9
+                || otherServers < 0
+                || otherServers > 9
                 || byteOf(otherDataCenters, otherRacks, otherServers) > 255) {
-            throw new IllegalArgumentException("replication must be a three-digit number no greater than 255, got " + otherDataCenters + otherRacks + otherServers);
+            throw new IllegalArgumentException("replication must be a three-digit number no greater than 255, got "
+                    + otherDataCenters + otherRacks + otherServers);
         }
     }
 
@@ -71,6 +76,8 @@ public record ReplicaPlacement(int otherDataCenters, int otherRacks, int otherSe
     }
 
     private static IllegalArgumentException unexpected(String text) {
-        return new IllegalArgumentException("unexpected replication type: " + text + "; expected three digits xyz no greater than 255, for example 001 for one additional replica on" + " another server in the same rack");
+        return new IllegalArgumentException("unexpected replication type: " + text
+                + "; expected three digits xyz no greater than 255, for example 001 for one additional replica on"
+                + " another server in the same rack");
     }
 }

@@ -46,7 +46,8 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
         }
         String host = text.substring(0, colon);
         if (host.indexOf(':') >= 0 && !(host.startsWith("[") && host.endsWith("]"))) {
-            throw new IllegalArgumentException("IPv6 address must be in brackets, as in [::1]:8080, got \"" + text + "\"");
+            throw new IllegalArgumentException(
+                    "IPv6 address must be in brackets, as in [::1]:8080, got \"" + text + "\"");
         }
         String ports = text.substring(colon + 1);
         int dot = ports.lastIndexOf('.');
@@ -102,7 +103,10 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ServerAddress that && httpPort == that.httpPort && grpcPort == that.grpcPort && host.equals(that.host);
+        return other instanceof ServerAddress that
+                && httpPort == that.httpPort
+                && grpcPort == that.grpcPort
+                && host.equals(that.host);
     }
 
     @Override
@@ -124,11 +128,13 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
         try {
             return Integer.parseInt(digits);
         } catch (NumberFormatException notANumber) {
-            throw new IllegalArgumentException("invalid port \"" + digits + "\" in address \"" + whole + "\"", notANumber);
+            throw new IllegalArgumentException(
+                    "invalid port \"" + digits + "\" in address \"" + whole + "\"", notANumber);
         }
     }
 
     private static void checkPort(int port, String what) {
-        if (port < 1 || port > MAX_PORT) throw new IllegalArgumentException(what + " must be between 1 and 65535, got " + port);
+        if (port < 1 || port > MAX_PORT)
+            throw new IllegalArgumentException(what + " must be between 1 and 65535, got " + port);
     }
 }

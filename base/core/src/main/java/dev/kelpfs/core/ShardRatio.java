@@ -19,7 +19,8 @@ public record ShardRatio(int data, int parity) {
 
     public ShardRatio {
         if (!isValid(data, parity)) {
-            throw new IllegalArgumentException("data and parity shard counts must be positive and total at most " + MAX_SHARDS + ", got " + data + " and " + parity);
+            throw new IllegalArgumentException("data and parity shard counts must be positive and total at most "
+                    + MAX_SHARDS + ", got " + data + " and " + parity);
         }
     }
 
@@ -40,7 +41,8 @@ public record ShardRatio(int data, int parity) {
             ShardRatio ratio = new ShardRatio(Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)));
             if (ratio.total() <= DEFAULT.total()) return ratio;
         }
-        throw new IllegalArgumentException("ratio must be data+parity shard counts totaling at most " + DEFAULT.total() + ", such as 10+4, got \"" + text + "\"");
+        throw new IllegalArgumentException("ratio must be data+parity shard counts totaling at most " + DEFAULT.total()
+                + ", such as 10+4, got \"" + text + "\"");
     }
 
     /** Returns the total number of shards. */

@@ -41,7 +41,8 @@ public record Ttl(int count, Unit unit) {
     }
 
     public Ttl {
-        if (count < 0 || count > MAX_COUNT) throw new IllegalArgumentException("ttl count must be between 0 and 255, got " + count);
+        if (count < 0 || count > MAX_COUNT)
+            throw new IllegalArgumentException("ttl count must be between 0 and 255, got " + count);
         if (count == 0 || unit == Unit.NONE) {
             count = 0;
             unit = Unit.NONE;

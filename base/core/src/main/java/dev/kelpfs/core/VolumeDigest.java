@@ -44,8 +44,17 @@ public record VolumeDigest(long files, long hash, OptionalLong dataHash) {
 
     /** Returns whether replicas with these digests hold the same files. Data hashes are compared only where known. */
     public static boolean areEqual(Collection<VolumeDigest> replicas) {
-        return replicas.stream().map(replica -> new VolumeDigest(replica.files, replica.hash, OptionalLong.empty())).distinct().count() <= 1
-                && replicas.stream().map(VolumeDigest::dataHash).filter(OptionalLong::isPresent).distinct().count() <= 1;
+        return replicas.stream()
+                                .map(replica -> new VolumeDigest(replica.files, replica.hash, OptionalLong.empty()))
+                                .distinct()
+                                .count()
+                        <= 1
+                && replicas.stream()
+                                .map(VolumeDigest::dataHash)
+                                .filter(OptionalLong::isPresent)
+                                .distinct()
+                                .count()
+                        <= 1;
     }
 
     private static long mix(long bits) {

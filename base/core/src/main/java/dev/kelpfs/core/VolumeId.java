@@ -17,7 +17,8 @@ public record VolumeId(int bits) implements Comparable<VolumeId> {
      * @throws IllegalArgumentException if the text is empty, contains a non-digit, or does not fit in 64 bits
      */
     public static VolumeId parse(String text) {
-        if (!isDecimal(text)) throw new IllegalArgumentException("volume id must be decimal digits, got \"" + text + "\"");
+        if (!isDecimal(text))
+            throw new IllegalArgumentException("volume id must be decimal digits, got \"" + text + "\"");
         try {
             return new VolumeId((int) Long.parseUnsignedLong(text));
         } catch (NumberFormatException tooLong) {

@@ -31,11 +31,28 @@ class FileIdTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "", "3", ",01637037d6", "3,", "3,637037d6", "x,01637037d6", "-3,01637037d6", "+3,01637037d6", " 3,01637037d6",
-        "3,+1637037d6", "3,0x637037d6a", "3,01637037g6", "3,0000000000000000011637037d6", "3,01637037d6_x", "3,01637037d6_-1",
-        "3,ffffffffffffffff637037d6_1", "3,01637037d6_10000", "3,_01637037d6", "99999999999999999999,01637037d6",
-    })
+    @ValueSource(
+            strings = {
+                "",
+                "3",
+                ",01637037d6",
+                "3,",
+                "3,637037d6",
+                "x,01637037d6",
+                "-3,01637037d6",
+                "+3,01637037d6",
+                " 3,01637037d6",
+                "3,+1637037d6",
+                "3,0x637037d6a",
+                "3,01637037g6",
+                "3,0000000000000000011637037d6",
+                "3,01637037d6_x",
+                "3,01637037d6_-1",
+                "3,ffffffffffffffff637037d6_1",
+                "3,01637037d6_10000",
+                "3,_01637037d6",
+                "99999999999999999999,01637037d6",
+            })
     void rejectsInvalidFileId(String text) {
         assertThatThrownBy(() -> FileId.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
@@ -50,13 +67,16 @@ class FileIdTest {
             FileId id = new FileId(new VolumeId(random.nextInt()), new NeedleKey(key), new Cookie(random.nextInt()));
 
             assertThat(FileId.parse(id.toString())).as("seed %d", seed).isEqualTo(id);
-            assertThat(id.keyCookie().length() % 2).as("seed %d: whole bytes", seed).isZero();
+            assertThat(id.keyCookie().length() % 2)
+                    .as("seed %d: whole bytes", seed)
+                    .isZero();
         }
     }
 
     @Test
     void errorShowsExpectedAndActual() {
-        assertThatThrownBy(() -> FileId.parse("hello")).hasMessage("invalid file id \"hello\"; expected a form such as 3,01637037d6");
+        assertThatThrownBy(() -> FileId.parse("hello"))
+                .hasMessage("invalid file id \"hello\"; expected a form such as 3,01637037d6");
         assertThatThrownBy(() -> FileId.parse("3,01637037z6")).hasMessageContaining("'z' is not a hex digit");
     }
 }

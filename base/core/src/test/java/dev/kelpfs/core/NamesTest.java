@@ -22,9 +22,12 @@ class NamesTest {
             int maxLength = CollectionName.MAX_BYTES / letter.getBytes(StandardCharsets.UTF_8).length;
             assertThat(new CollectionName(letter.repeat(maxLength)).text()).hasSize(maxLength);
             assertThatThrownBy(() -> new CollectionName(letter.repeat(maxLength + 1)))
-                    .hasMessageContaining("exceeds " + CollectionName.MAX_BYTES + " bytes").hasMessageContaining(letter.repeat(40) + "...");
+                    .hasMessageContaining("exceeds " + CollectionName.MAX_BYTES + " bytes")
+                    .hasMessageContaining(letter.repeat(40) + "...");
         }
-        assertThatThrownBy(() -> new CollectionName("x".repeat(1 << 20))).message().hasSizeLessThan(200);
+        assertThatThrownBy(() -> new CollectionName("x".repeat(1 << 20)))
+                .message()
+                .hasSizeLessThan(200);
     }
 
     @Test

@@ -17,6 +17,7 @@ class PeriodicTaskTest {
 
     /** Released by the test to end a sleep. */
     private final Semaphore wakeUps = new Semaphore(0);
+
     private final BlockingQueue<Duration> sleeps = new LinkedBlockingQueue<>();
     private final Ticker ticker = new Ticker() {
         @Override
@@ -31,7 +32,7 @@ class PeriodicTaskTest {
         }
     };
 
-    private PeriodicTask task = task(() -> { });
+    private PeriodicTask task = task(() -> {});
 
     private PeriodicTask task(PeriodicTask.Action action) {
         task = new PeriodicTask("testing", Thread::new, ticker, INTERVAL, action);
@@ -68,12 +69,13 @@ class PeriodicTaskTest {
     void continuesAfterFailures() throws Exception {
         AtomicInteger runs = new AtomicInteger();
         task(() -> {
-            switch (runs.incrementAndGet()) {
-                case 1 -> throw new IOException("away");
-                case 2 -> throw new StackOverflowError("a deep directory");
-                default -> throw new IllegalStateException("a bug");
-            }
-        }).start();
+                    switch (runs.incrementAndGet()) {
+                        case 1 -> throw new IOException("away");
+                        case 2 -> throw new StackOverflowError("a deep directory");
+                        default -> throw new IllegalStateException("a bug");
+                    }
+                })
+                .start();
         wakeUps.release(4);
         for (int i = 0; i < 5; i++) sleeps.take();
         assertThat(runs).hasValue(4);
@@ -84,13 +86,14 @@ class PeriodicTaskTest {
         CountDownLatch running = new CountDownLatch(1);
         AtomicInteger cleaned = new AtomicInteger();
         task(() -> {
-            running.countDown();
-            try {
-                new CountDownLatch(1).await();
-            } finally {
-                cleaned.incrementAndGet();
-            }
-        }).startImmediately();
+                    running.countDown();
+                    try {
+                        new CountDownLatch(1).await();
+                    } finally {
+                        cleaned.incrementAndGet();
+                    }
+                })
+                .startImmediately();
         running.await();
         task.close();
         assertThat(cleaned).hasValue(1);
@@ -102,14 +105,15 @@ class PeriodicTaskTest {
         CountDownLatch running = new CountDownLatch(1);
         AtomicInteger runs = new AtomicInteger();
         task(() -> {
-            runs.incrementAndGet();
-            running.countDown();
-            try {
-                new CountDownLatch(1).await();
-            } catch (InterruptedException hidden) {
-                // Swallow the interrupt, as a library might.
-            }
-        }).startImmediately();
+                    runs.incrementAndGet();
+                    running.countDown();
+                    try {
+                        new CountDownLatch(1).await();
+                    } catch (InterruptedException hidden) {
+                        // Swallow the interrupt, as a library might.
+                    }
+                })
+                .startImmediately();
         running.await();
         task.close();
         assertThat(runs).hasValue(1);
@@ -121,10 +125,12 @@ class PeriodicTaskTest {
         CountDownLatch running = new CountDownLatch(1);
         AtomicInteger complete = new AtomicInteger();
         task(() -> {
-            running.countDown();
-            while (!task.isClosed()) Thread.onSpinWait();
-            if (!Thread.currentThread().isInterrupted()) complete.incrementAndGet();
-        }).withoutInterrupts().startImmediately();
+                    running.countDown();
+                    while (!task.isClosed()) Thread.onSpinWait();
+                    if (!Thread.currentThread().isInterrupted()) complete.incrementAndGet();
+                })
+                .withoutInterrupts()
+                .startImmediately();
         running.await();
         task.close();
         assertThat(complete).hasValue(1);

@@ -22,6 +22,8 @@ class PublicUrlTest {
     @ParameterizedTest
     @ValueSource(strings = {"ftp://a", "https://", "https:///v2", "/v2", "a b", "http://a?b=c", "a#b", "a\"b"})
     void rejectsInvalidAddress(String address) {
-        assertThatThrownBy(() -> PublicUrl.check(address)).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("publicUrl");
+        assertThatThrownBy(() -> PublicUrl.check(address))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("publicUrl");
     }
 }

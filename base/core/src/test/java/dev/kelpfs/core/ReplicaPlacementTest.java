@@ -21,11 +21,13 @@ class ReplicaPlacementTest {
     @ParameterizedTest
     @ValueSource(strings = {"0010", "00x", "abc", "256", "300", "-01", " 1"})
     void rejectsInvalidValuesThatSeaweedAccepts(String text) {
-        assertThatThrownBy(() -> ReplicaPlacement.parse(text)).hasMessageStartingWith("unexpected replication type: " + text);
+        assertThatThrownBy(() -> ReplicaPlacement.parse(text))
+                .hasMessageStartingWith("unexpected replication type: " + text);
     }
 
     @Test
     void roundTripsEveryByte() {
-        for (int b = 0; b <= 255; b++) assertThat(ReplicaPlacement.fromByte(b).toByte()).isEqualTo(b);
+        for (int b = 0; b <= 255; b++)
+            assertThat(ReplicaPlacement.fromByte(b).toByte()).isEqualTo(b);
     }
 }

@@ -26,7 +26,19 @@ class ServerAddressTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "host", "host:", ":80", "host:x", "host:0", "host:65536", "::1:8080", "host:80.", "host:60000"})
+    @ValueSource(
+            strings = {
+                "",
+                "host",
+                "host:",
+                ":80",
+                "host:x",
+                "host:0",
+                "host:65536",
+                "::1:8080",
+                "host:80.",
+                "host:60000"
+            })
     void rejectsInvalidAddress(String text) {
         assertThatThrownBy(() -> ServerAddress.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
@@ -40,8 +52,10 @@ class ServerAddressTest {
 
     @Test
     void comparesServersByHttpAddress() {
-        assertThat(ServerAddress.parse("h:9333").isSameServer(ServerAddress.parse("h:9333.7"))).isTrue();
-        assertThat(ServerAddress.parse("h:9333").isSameServer(ServerAddress.parse("g:9333"))).isFalse();
+        assertThat(ServerAddress.parse("h:9333").isSameServer(ServerAddress.parse("h:9333.7")))
+                .isTrue();
+        assertThat(ServerAddress.parse("h:9333").isSameServer(ServerAddress.parse("g:9333")))
+                .isFalse();
     }
 
     @Test
@@ -51,7 +65,10 @@ class ServerAddressTest {
 
     @Test
     void redactsAddressesInText() {
-        assertThat(ServerAddress.redact("assign rejected by master m1.example:9333.19333: replication 100 needs 2 data centers, 1 is known" + " (in maintenance: [::1]:8080, 10.0.0.7:8081)"))
-                .isEqualTo("assign rejected by master (address): replication 100 needs 2 data centers, 1 is known (in" + " maintenance: (address), (address))");
+        assertThat(ServerAddress.redact(
+                        "assign rejected by master m1.example:9333.19333: replication 100 needs 2 data centers, 1 is known"
+                                + " (in maintenance: [::1]:8080, 10.0.0.7:8081)"))
+                .isEqualTo("assign rejected by master (address): replication 100 needs 2 data centers, 1 is known (in"
+                        + " maintenance: (address), (address))");
     }
 }

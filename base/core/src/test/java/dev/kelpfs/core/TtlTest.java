@@ -12,8 +12,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TtlTest {
     @ParameterizedTest
     @CsvSource({
-        "3m,3m", "60m,1h", "24h,1d", "7d,1w", "30d,1M", "365d,1y", "500m,9h", "300d,10M", "90m,90m", "90,90m", "256,5h", "302d,44w", "0,''",
-        "0d,''", "'',''", "255y,255y", "12M,12M",
+        "3m,3m",
+        "60m,1h",
+        "24h,1d",
+        "7d,1w",
+        "30d,1M",
+        "365d,1y",
+        "500m,9h",
+        "300d,10M",
+        "90m,90m",
+        "90,90m",
+        "256,5h",
+        "302d,44w",
+        "0,''",
+        "0d,''",
+        "'',''",
+        "255y,255y",
+        "12M,12M",
     })
     void normalizesToLargestExactUnit(String text, String normal) {
         assertThat(Ttl.parse(text)).hasToString(normal);
@@ -29,7 +44,18 @@ class TtlTest {
 
     /** A file stored with the resulting TTL still exists after the given number of seconds. */
     @ParameterizedTest
-    @CsvSource({"0,''", "1,1m", "60,1m", "61,2m", "3600,1h", "15300,255m", "15301,5h", "86400,1d", "918001,11d", "8041680000,255y"})
+    @CsvSource({
+        "0,''",
+        "1,1m",
+        "60,1m",
+        "61,2m",
+        "3600,1h",
+        "15300,255m",
+        "15301,5h",
+        "86400,1d",
+        "918001,11d",
+        "8041680000,255y"
+    })
     void coversAnyNumberOfSeconds(long seconds, String shortest) {
         assertThat(Ttl.covering(seconds)).hasToString(shortest);
     }

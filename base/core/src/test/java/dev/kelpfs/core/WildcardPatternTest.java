@@ -17,7 +17,8 @@ class WildcardPatternTest {
             String pattern = text(random, "ab*?", 6);
             String text = text(random, "ab", 8);
             String expression = pattern.replace("*", ".*").replace("?", ".");
-            assertThat(new WildcardPattern(pattern).matches(text)).as("%s and %s, kelp.seed=%s", pattern, text, SEED)
+            assertThat(new WildcardPattern(pattern).matches(text))
+                    .as("%s and %s, kelp.seed=%s", pattern, text, SEED)
                     .isEqualTo(Pattern.matches(expression, text));
         }
         assertThat(new WildcardPattern("a.c*(").matches("a.c\n(")).isTrue();
@@ -26,7 +27,8 @@ class WildcardPatternTest {
 
     private static String text(Random random, String alphabet, int maxLength) {
         StringBuilder text = new StringBuilder();
-        for (int i = random.nextInt(maxLength + 1); i > 0; i--) text.append(alphabet.charAt(random.nextInt(alphabet.length())));
+        for (int i = random.nextInt(maxLength + 1); i > 0; i--)
+            text.append(alphabet.charAt(random.nextInt(alphabet.length())));
         return text.toString();
     }
 }

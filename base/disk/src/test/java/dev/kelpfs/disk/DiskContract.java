@@ -57,9 +57,11 @@ public abstract class DiskContract extends DiskFileContract {
     void listRequiresDirectory() throws IOException {
         store("file", "content");
         assertThatThrownBy(() -> disk.list(root.resolve("file")))
-                .isInstanceOf(NotDirectoryException.class).hasMessageContaining("file");
+                .isInstanceOf(NotDirectoryException.class)
+                .hasMessageContaining("file");
         assertThatThrownBy(() -> disk.list(root.resolve("missing")))
-                .isInstanceOf(NoSuchFileException.class).hasMessageContaining("missing");
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining("missing");
     }
 
     @Test
@@ -75,7 +77,8 @@ public abstract class DiskContract extends DiskFileContract {
         store("file", "content");
         for (String wanted : List.of("file", "file/below", "file/below/it")) {
             assertThatThrownBy(() -> disk.createDirectories(root.resolve(wanted)))
-                    .isInstanceOf(FileAlreadyExistsException.class).hasMessageContaining("file");
+                    .isInstanceOf(FileAlreadyExistsException.class)
+                    .hasMessageContaining("file");
         }
         assertThat(content("file")).isEqualTo("content");
     }
@@ -115,12 +118,15 @@ public abstract class DiskContract extends DiskFileContract {
         disk.createDirectories(root.resolve("directory/inner"));
         disk.createDirectories(root.resolve("empty"));
         assertThatThrownBy(() -> disk.rename(root.resolve("missing"), root.resolve("to")))
-                .isInstanceOf(NoSuchFileException.class).hasMessageContaining("missing");
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining("missing");
         assertThatThrownBy(() -> disk.rename(root.resolve("from"), root.resolve("nowhere/to")))
-                .isInstanceOf(NoSuchFileException.class).hasMessageContaining("nowhere/to");
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining("nowhere/to");
         for (String target : List.of("directory", "empty")) {
             assertThatThrownBy(() -> disk.rename(root.resolve("from"), root.resolve(target)))
-                    .isInstanceOf(FileAlreadyExistsException.class).hasMessageContaining(target);
+                    .isInstanceOf(FileAlreadyExistsException.class)
+                    .hasMessageContaining(target);
         }
         assertThat(disk.list(root)).containsExactly("directory", "empty", "from");
         assertThat(content("from")).isEqualTo("content");
@@ -133,7 +139,8 @@ public abstract class DiskContract extends DiskFileContract {
         disk.delete(root.resolve("file"));
         disk.delete(root.resolve("file"));
         assertThatThrownBy(() -> disk.delete(root.resolve("full")))
-                .isInstanceOf(DirectoryNotEmptyException.class).hasMessageContaining("full");
+                .isInstanceOf(DirectoryNotEmptyException.class)
+                .hasMessageContaining("full");
         disk.delete(root.resolve("full/inner"));
         disk.delete(root.resolve("full"));
         assertThat(disk.list(root)).isEmpty();
@@ -157,9 +164,11 @@ public abstract class DiskContract extends DiskFileContract {
         store("file", "content");
         disk.syncDirectory(root);
         assertThatThrownBy(() -> disk.syncDirectory(root.resolve("missing")))
-                .isInstanceOf(NoSuchFileException.class).hasMessageContaining("missing");
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining("missing");
         assertThatThrownBy(() -> disk.syncDirectory(root.resolve("file")))
-                .isInstanceOf(NotDirectoryException.class).hasMessageContaining("file");
+                .isInstanceOf(NotDirectoryException.class)
+                .hasMessageContaining("file");
     }
 
     @Test
@@ -170,11 +179,14 @@ public abstract class DiskContract extends DiskFileContract {
         disk.setModified(root.resolve("file"), 1_700_000_000);
         assertThat(disk.modifiedEpochSeconds(root.resolve("file"))).isEqualTo(1_700_000_000);
         assertThatThrownBy(() -> disk.setModified(root.resolve("missing"), 1))
-                .isInstanceOf(NoSuchFileException.class).hasMessageContaining("missing");
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining("missing");
         assertThatThrownBy(() -> disk.size(root.resolve("missing")))
-                .isInstanceOf(NoSuchFileException.class).hasMessageContaining("missing");
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining("missing");
         assertThatThrownBy(() -> disk.modifiedEpochSeconds(root.resolve("missing")))
-                .isInstanceOf(NoSuchFileException.class).hasMessageContaining("missing");
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining("missing");
     }
 
     @Test
@@ -184,7 +196,8 @@ public abstract class DiskContract extends DiskFileContract {
         assertThat(space.totalBytes()).isPositive().isEqualTo(disk.space(root).totalBytes());
         assertThat(space.freeBytes()).isBetween(0L, space.totalBytes());
         assertThatThrownBy(() -> disk.space(root.resolve("missing")))
-                .isInstanceOf(NoSuchFileException.class).hasMessageContaining("missing");
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining("missing");
     }
 
     @Test
@@ -222,9 +235,11 @@ public abstract class DiskContract extends DiskFileContract {
     void lockRequiresValidPath() throws IOException {
         disk.createDirectories(root.resolve("directory"));
         assertThatThrownBy(() -> disk.lock(root.resolve("directory"), "x"))
-                .isInstanceOf(FileAlreadyExistsException.class).hasMessageContaining("directory");
+                .isInstanceOf(FileAlreadyExistsException.class)
+                .hasMessageContaining("directory");
         assertThatThrownBy(() -> disk.lock(root.resolve("missing/lock"), "x"))
-                .isInstanceOf(NoSuchFileException.class).hasMessageContaining("missing");
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining("missing");
         disk.lock(root.resolve("directory/lock"), "x").close(); // The failed attempts left no lock held.
     }
 
@@ -233,17 +248,19 @@ public abstract class DiskContract extends DiskFileContract {
         try (ExecutorService pool = Executors.newFixedThreadPool(8)) {
             for (int round = 0; round < 50; round++) {
                 List<DiskLock> taken = new ArrayList<>();
-                List<Callable<Boolean>> contenders = IntStream.range(0, 8).<Callable<Boolean>>mapToObj(i -> () -> {
-                    try {
-                        DiskLock lock = disk.lock(root.resolve("lock"), "taker " + i);
-                        synchronized (taken) {
-                            taken.add(lock);
-                        }
-                        return true;
-                    } catch (LockHeldException other) {
-                        return false;
-                    }
-                }).toList();
+                List<Callable<Boolean>> contenders = IntStream.range(0, 8)
+                        .<Callable<Boolean>>mapToObj(i -> () -> {
+                            try {
+                                DiskLock lock = disk.lock(root.resolve("lock"), "taker " + i);
+                                synchronized (taken) {
+                                    taken.add(lock);
+                                }
+                                return true;
+                            } catch (LockHeldException other) {
+                                return false;
+                            }
+                        })
+                        .toList();
                 for (Future<Boolean> end : pool.invokeAll(contenders)) end.get();
                 assertThat(taken).hasSize(1);
                 taken.getFirst().close();

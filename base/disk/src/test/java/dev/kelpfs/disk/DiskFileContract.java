@@ -48,7 +48,9 @@ public abstract class DiskFileContract {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Open.class, names = {"READ", "READ_WRITE"})
+    @EnumSource(
+            value = Open.class,
+            names = {"READ", "READ_WRITE"})
     void openFailsOnMissingFile(Open mode) {
         assertThatThrownBy(() -> disk.open(root.resolve("missing"), mode))
                 .isInstanceOf(NoSuchFileException.class)
@@ -57,7 +59,9 @@ public abstract class DiskFileContract {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Open.class, names = {"CREATE", "CREATE_NEW"})
+    @EnumSource(
+            value = Open.class,
+            names = {"CREATE", "CREATE_NEW"})
     void openCreatesAnEmptyFile(Open mode) throws IOException {
         try (DiskFile file = disk.open(root.resolve("fresh"), mode)) {
             assertThat(file.size()).isZero();
@@ -67,7 +71,9 @@ public abstract class DiskFileContract {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Open.class, names = {"CREATE", "CREATE_NEW"})
+    @EnumSource(
+            value = Open.class,
+            names = {"CREATE", "CREATE_NEW"})
     void openCreatesNoDirectories(Open mode) {
         assertThatThrownBy(() -> disk.open(root.resolve("nowhere/fresh"), mode))
                 .isInstanceOf(NoSuchFileException.class)
@@ -75,7 +81,9 @@ public abstract class DiskFileContract {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Open.class, names = {"READ", "READ_WRITE", "CREATE"})
+    @EnumSource(
+            value = Open.class,
+            names = {"READ", "READ_WRITE", "CREATE"})
     void openKeepsExistingContent(Open mode) throws IOException {
         store("old", "content");
         disk.open(root.resolve("old"), mode).close();
@@ -96,7 +104,10 @@ public abstract class DiskFileContract {
     void openFailsOnDirectory(Open mode) throws IOException {
         disk.createDirectories(root.resolve("directory"));
         assertThatThrownBy(() -> disk.open(root.resolve("directory"), mode))
-                .isInstanceOf(mode == Open.CREATE || mode == Open.CREATE_NEW ? FileAlreadyExistsException.class : IOException.class)
+                .isInstanceOf(
+                        mode == Open.CREATE || mode == Open.CREATE_NEW
+                                ? FileAlreadyExistsException.class
+                                : IOException.class)
                 .hasMessageContaining("directory");
     }
 
@@ -146,7 +157,8 @@ public abstract class DiskFileContract {
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
             for (boolean direct : List.of(true, false)) {
                 ByteBuffer target = buffer(4, direct);
-                assertThatThrownBy(() -> file.read(target.asReadOnlyBuffer(), 0)).isInstanceOf(ReadOnlyBufferException.class);
+                assertThatThrownBy(() -> file.read(target.asReadOnlyBuffer(), 0))
+                        .isInstanceOf(ReadOnlyBufferException.class);
                 assertThat(string(target)).isEqualTo("\0\0\0\0");
             }
             assertThatThrownBy(() -> file.readNow(buffer(4, true).asReadOnlyBuffer(), 0))
@@ -205,7 +217,9 @@ public abstract class DiskFileContract {
             for (int i = 0; i < sources.length; i++) {
                 byte[] part = new byte[i % 7 == 0 ? 0 : i == 700 ? 200_000 : random.nextInt(1, 300)];
                 random.nextBytes(part);
-                sources[i] = buffer(part.length, kind == 1 || kind == 2 && random.nextBoolean()).put(part).flip();
+                sources[i] = buffer(part.length, kind == 1 || kind == 2 && random.nextBoolean())
+                        .put(part)
+                        .flip();
                 expected = Arrays.copyOf(expected, expected.length + part.length);
                 System.arraycopy(part, 0, expected, expected.length - part.length, part.length);
             }
@@ -337,7 +351,8 @@ public abstract class DiskFileContract {
     protected static byte[] all(DiskFile file) throws IOException {
         ByteBuffer all = ByteBuffer.allocate((int) file.size());
         while (all.hasRemaining()) {
-            if (file.read(all, all.position()) < 0) throw new AssertionError("unexpected end of file before the reported size");
+            if (file.read(all, all.position()) < 0)
+                throw new AssertionError("unexpected end of file before the reported size");
         }
         return all.array();
     }

@@ -30,7 +30,8 @@ final class ArgumentScanner {
             next++;
             if (argument.equals("--")) return End.POSITIONALS;
             String body = argument.substring(argument.startsWith("--") ? 2 : 1);
-            if (body.isEmpty() || body.startsWith("-") || body.startsWith("=")) throw InvalidFlagException.badSyntax(argument);
+            if (body.isEmpty() || body.startsWith("-") || body.startsWith("="))
+                throw InvalidFlagException.badSyntax(argument);
             int equals = body.indexOf('=');
             String name = equals < 0 ? body : body.substring(0, equals);
             Flag flag = table.find(name).orElse(null);

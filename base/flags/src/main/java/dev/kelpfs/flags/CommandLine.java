@@ -45,7 +45,8 @@ public final class CommandLine {
             ArgumentScanner scan = new ArgumentScanner(table, arguments);
             if (scan.run(values) == ArgumentScanner.End.HELP) return new ParseResult.HelpRequested();
             addEnvironment(values);
-            subcommandOptionsFile.ifPresent(file -> values.putIfAbsent(FlagTable.OPTIONS, new Value(file, Origin.COMMAND_LINE)));
+            subcommandOptionsFile.ifPresent(
+                    file -> values.putIfAbsent(FlagTable.OPTIONS, new Value(file, Origin.COMMAND_LINE)));
             addOptionsFile(values);
             return new ParseResult.Parsed(new FlagValues(table, values), scan.positionals());
         } catch (InvalidFlagException invalid) {
@@ -61,7 +62,8 @@ public final class CommandLine {
             if (plain.startsWith("-" + FlagTable.OPTIONS + "=")) {
                 return Optional.of(plain.substring(FlagTable.OPTIONS.length() + 2));
             }
-            if (plain.equals("-" + FlagTable.OPTIONS) && i + 1 < arguments.size()) return Optional.of(arguments.get(i + 1));
+            if (plain.equals("-" + FlagTable.OPTIONS) && i + 1 < arguments.size())
+                return Optional.of(arguments.get(i + 1));
         }
         return Optional.empty();
     }
@@ -100,7 +102,8 @@ public final class CommandLine {
 
     private String readOptions(String file) throws InvalidFlagException {
         try {
-            return files.read(LocalPath.of(file)).orElseThrow(() -> InvalidFlagException.noOptionsFile(file, "no such file"));
+            return files.read(LocalPath.of(file))
+                    .orElseThrow(() -> InvalidFlagException.noOptionsFile(file, "no such file"));
         } catch (IOException unreadable) {
             throw InvalidFlagException.noOptionsFile(file, String.valueOf(unreadable.getMessage()));
         }

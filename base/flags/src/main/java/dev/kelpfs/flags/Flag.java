@@ -9,12 +9,14 @@ import java.util.Locale;
  * @param defaultText the default value, as text
  * @param help the description shown in usage output
  */
-public record Flag(String name, FlagType type, String defaultText, String help, FeatureStatus support, FlagSecrecy secrecy) {
+public record Flag(
+        String name, FlagType type, String defaultText, String help, FeatureStatus support, FlagSecrecy secrecy) {
     public Flag {
         try {
             type.check(defaultText);
         } catch (BadValueException invalid) {
-            throw new IllegalArgumentException("default \"" + defaultText + "\" for -" + name + " is not a valid " + type, invalid);
+            throw new IllegalArgumentException(
+                    "default \"" + defaultText + "\" for -" + name + " is not a valid " + type, invalid);
         }
     }
 

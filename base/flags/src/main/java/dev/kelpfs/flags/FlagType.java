@@ -33,7 +33,7 @@ public enum FlagType {
      */
     void check(String text) throws BadValueException {
         switch (this) {
-            case TEXT -> { }
+            case TEXT -> {}
             case SWITCH -> toBoolean(text);
             case INTEGER -> NumberText.signed(text);
             case UNSIGNED -> NumberText.unsigned(text);

@@ -21,7 +21,8 @@ public final class FlagUsage {
     /** Formats the named flags in the given order, skipping names that are not in the table. */
     public static String of(FlagTable table, List<String> names) {
         StringBuilder text = new StringBuilder();
-        for (String name : names) table.flags().stream().filter(flag -> flag.name().equals(name)).forEach(flag -> append(text, flag));
+        for (String name : names)
+            table.flags().stream().filter(flag -> flag.name().equals(name)).forEach(flag -> append(text, flag));
         return text.toString();
     }
 
@@ -43,7 +44,7 @@ public final class FlagUsage {
             text.append(" (default ").append(shownDefault(flag)).append(')');
         }
         switch (flag.support()) {
-            case FeatureStatus.Supported _ -> { }
+            case FeatureStatus.Supported _ -> {}
             case FeatureStatus.Ignored _ -> text.append(" [not supported yet]");
             case FeatureStatus.Unneeded _ -> text.append(" [no effect]");
             case FeatureStatus.Rejected _ -> text.append(" [not supported yet, rejected]");

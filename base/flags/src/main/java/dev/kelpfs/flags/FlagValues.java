@@ -102,7 +102,8 @@ public final class FlagValues {
         List<Flag> changed = new ArrayList<>();
         for (Flag flag : table.flags()) {
             Value value = given.get(flag.name());
-            if (value != null && !value.text().equals(flag.defaultText()) && !sameSwitch(flag, value)) changed.add(flag);
+            if (value != null && !value.text().equals(flag.defaultText()) && !sameSwitch(flag, value))
+                changed.add(flag);
         }
         return changed;
     }
@@ -113,8 +114,10 @@ public final class FlagValues {
         for (Flag flag : table.flags()) {
             Value value = given.get(flag.name());
             String text = value == null || sameSwitch(flag, value) ? flag.defaultText() : value.text();
-            boolean isHidden = value != null && !text.isEmpty()
-                    && (flag.secrecy() == FlagSecrecy.SECRET || CREDENTIALS.matcher(text).find());
+            boolean isHidden = value != null
+                    && !text.isEmpty()
+                    && (flag.secrecy() == FlagSecrecy.SECRET
+                            || CREDENTIALS.matcher(text).find());
             shown.add(new ShownFlag(flag.name(), isHidden ? "set" : text, flag.defaultText(), origin(flag.name())));
         }
         return shown;
@@ -130,8 +133,10 @@ public final class FlagValues {
     }
 
     private String valueOf(String name, FlagType type) {
-        Flag flag = table.find(name).orElseThrow(() -> new IllegalArgumentException("no flag -" + name + " in this table"));
-        if (flag.type() != type) throw new IllegalArgumentException("-" + name + " is a " + flag.type() + ", not a " + type);
+        Flag flag =
+                table.find(name).orElseThrow(() -> new IllegalArgumentException("no flag -" + name + " in this table"));
+        if (flag.type() != type)
+            throw new IllegalArgumentException("-" + name + " is a " + flag.type() + ", not a " + type);
         Value value = given.get(name);
         return value == null ? flag.defaultText() : value.text();
     }

@@ -35,19 +35,22 @@ final class InvalidFlagException extends Exception {
     static InvalidFlagException badValue(Flag flag, String text, BadValueException bad) {
         String kind = flag.isSwitch() ? "invalid boolean value " : "invalid value ";
         String where = flag.isSwitch() ? " for -" : " for flag -";
-        return new InvalidFlagException(kind + QuotedText.of(text) + where + flag.name() + ": " + bad.getMessage(), expected(flag));
+        return new InvalidFlagException(
+                kind + QuotedText.of(text) + where + flag.name() + ": " + bad.getMessage(), expected(flag));
     }
 
     static InvalidFlagException badVariable(Flag flag, String text, BadValueException bad, String variable) {
         return new InvalidFlagException(
-                "invalid value " + QuotedText.of(text) + " for environment variable " + flag.name() + ": " + bad.getMessage(),
+                "invalid value " + QuotedText.of(text) + " for environment variable " + flag.name() + ": "
+                        + bad.getMessage(),
                 expected(flag),
                 "the value comes from the environment variable " + variable + "; unset it, or pass -" + flag.name());
     }
 
     static InvalidFlagException badOption(Flag flag, String text, BadValueException bad) {
         return new InvalidFlagException(
-                "invalid value " + QuotedText.of(text) + " for configuration variable " + flag.name() + ": " + bad.getMessage(),
+                "invalid value " + QuotedText.of(text) + " for configuration variable " + flag.name() + ": "
+                        + bad.getMessage(),
                 expected(flag));
     }
 
@@ -56,13 +59,14 @@ final class InvalidFlagException extends Exception {
     }
 
     private static String expected(Flag flag) {
-        return "-" + flag.name() + switch (flag.type()) {
-            case TEXT -> " takes a string";
-            case SWITCH -> " takes =true or =false; on its own it means true";
-            case INTEGER -> " takes an integer, as in -" + flag.name() + "=10";
-            case UNSIGNED -> " takes a non-negative integer, as in -" + flag.name() + "=10";
-            case DECIMAL -> " takes a number, as in -" + flag.name() + "=0.3";
-            case DURATION -> " takes a duration with a unit, as in -" + flag.name() + "=10s or 1h30m";
-        };
+        return "-" + flag.name()
+                + switch (flag.type()) {
+                    case TEXT -> " takes a string";
+                    case SWITCH -> " takes =true or =false; on its own it means true";
+                    case INTEGER -> " takes an integer, as in -" + flag.name() + "=10";
+                    case UNSIGNED -> " takes a non-negative integer, as in -" + flag.name() + "=10";
+                    case DECIMAL -> " takes a number, as in -" + flag.name() + "=0.3";
+                    case DURATION -> " takes a duration with a unit, as in -" + flag.name() + "=10s or 1h30m";
+                };
     }
 }

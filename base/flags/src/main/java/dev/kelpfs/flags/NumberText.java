@@ -7,7 +7,8 @@ import java.math.BigInteger;
  * optional single underscores between digits or after the prefix.
  */
 final class NumberText {
-    private static final BigInteger MAX_UNSIGNED = BigInteger.ONE.shiftLeft(Long.SIZE).subtract(BigInteger.ONE);
+    private static final BigInteger MAX_UNSIGNED =
+            BigInteger.ONE.shiftLeft(Long.SIZE).subtract(BigInteger.ONE);
 
     private NumberText() {}
 

@@ -24,7 +24,9 @@ final class OptionsFile {
             if (split < 0) {
                 lines.add(new Line(plain, Optional.empty()));
             } else {
-                lines.add(new Line(plain.substring(0, split), Optional.of(plain.substring(split + 1).strip())));
+                lines.add(new Line(
+                        plain.substring(0, split),
+                        Optional.of(plain.substring(split + 1).strip())));
             }
         }
         return lines;

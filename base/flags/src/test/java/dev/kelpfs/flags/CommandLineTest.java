@@ -48,8 +48,10 @@ class CommandLineTest {
 
     @Test
     void acceptsAllDashAndSeparatorForms() {
-        for (String[] line : List.of(new String[] {"-port=1"}, new String[] {"--port=1"}, new String[] {"-port", "1"},
-                new String[] {"--port", "1"})) {
+        for (String[] line :
+                List.of(new String[] {"-port=1"}, new String[] {"--port=1"}, new String[] {"-port", "1"}, new String[] {
+                    "--port", "1"
+                })) {
             assertThat(parsed(line).values().integer("port")).isEqualTo(1);
         }
     }
@@ -64,21 +66,64 @@ class CommandLineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1,true", "0,false", "t,true", "f,false", "T,true", "F,false", "true,true", "false,false", "TRUE,true",
-        "FALSE,false", "True,true", "False,false"})
+    @CsvSource({
+        "1,true",
+        "0,false",
+        "t,true",
+        "f,false",
+        "T,true",
+        "F,false",
+        "true,true",
+        "false,false",
+        "TRUE,true",
+        "FALSE,false",
+        "True,true",
+        "False,false"
+    })
     void parsesBooleans(String text, boolean value) {
         assertThat(parsed("-on=" + text).values().isOn("on")).isEqualTo(value);
     }
 
     @ParameterizedTest
-    @CsvSource({"10,10", "-7,-7", "+7,7", "0x1f,31", "0X1F,31", "017,15", "0o17,15", "0b101,5", "1_000,1000", "0x_1f,31",
-        "0_7,7", "0,0", "-0x10,-16", "9223372036854775807,9223372036854775807", "-9223372036854775808,-9223372036854775808"})
+    @CsvSource({
+        "10,10",
+        "-7,-7",
+        "+7,7",
+        "0x1f,31",
+        "0X1F,31",
+        "017,15",
+        "0o17,15",
+        "0b101,5",
+        "1_000,1000",
+        "0x_1f,31",
+        "0_7,7",
+        "0,0",
+        "-0x10,-16",
+        "9223372036854775807,9223372036854775807",
+        "-9223372036854775808,-9223372036854775808"
+    })
     void parsesIntegers(String text, long value) {
         assertThat(parsed("-port=" + text).values().integer("port")).isEqualTo(value);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " ", "x", "1.5", "0x", "08", "0b2", "1__0", "_1", "1_", "tcp://1.2.3.4:80", "1e3", "--1", "0x-1"})
+    @ValueSource(
+            strings = {
+                "",
+                " ",
+                "x",
+                "1.5",
+                "0x",
+                "08",
+                "0b2",
+                "1__0",
+                "_1",
+                "1_",
+                "tcp://1.2.3.4:80",
+                "1e3",
+                "--1",
+                "0x-1"
+            })
     void rejectsInvalidInteger(String text) {
         assertThat(rejection(read(Map.of(), "", "-port=" + text)))
                 .isEqualTo("invalid value \"" + text + "\" for flag -port: parse error");
@@ -87,9 +132,11 @@ class CommandLineTest {
     @Test
     void reportsOutOfRangeNumbers() {
         assertThat(rejection(read(Map.of(), "", "-port=9223372036854775808"))).endsWith("-port: value out of range");
-        assertThat(rejection(read(Map.of(), "", "-sizeMB=18446744073709551616"))).endsWith("-sizeMB: value out of range");
+        assertThat(rejection(read(Map.of(), "", "-sizeMB=18446744073709551616")))
+                .endsWith("-sizeMB: value out of range");
         assertThat(rejection(read(Map.of(), "", "-share=1e999"))).endsWith("-share: value out of range");
-        assertThat(parsed("-sizeMB=18446744073709551615").values().unsigned("sizeMB")).isEqualTo(-1L);
+        assertThat(parsed("-sizeMB=18446744073709551615").values().unsigned("sizeMB"))
+                .isEqualTo(-1L);
         assertThat(rejection(read(Map.of(), "", "-sizeMB=-1"))).endsWith("parse error");
     }
 
@@ -100,12 +147,14 @@ class CommandLineTest {
         assertThat(rejection(read(Map.of(), "", "-share=0.5f"))).endsWith("parse error");
         assertThat(parsed("-wait=1h30m").values().duration("wait")).isEqualTo(Duration.ofMinutes(90));
         assertThat(parsed("-wait=0").values().duration("wait")).isZero();
-        assertThat(rejection(read(Map.of(), "", "-wait=5"))).isEqualTo("invalid value \"5\" for flag -wait: parse error");
+        assertThat(rejection(read(Map.of(), "", "-wait=5")))
+                .isEqualTo("invalid value \"5\" for flag -wait: parse error");
     }
 
     @Test
     void stopsAtTheFirstPositionalOrAfterTwoDashes() {
-        assertThat(parsed("-port=1", "file", "-port=2").values().integer("port")).isEqualTo(1);
+        assertThat(parsed("-port=1", "file", "-port=2").values().integer("port"))
+                .isEqualTo(1);
         assertThat(parsed("-port=1", "file", "-port=2").positionals()).containsExactly("file", "-port=2");
         assertThat(parsed("-on", "--", "-port=2").positionals()).containsExactly("-port=2");
         assertThat(parsed("-", "-port=2").positionals()).containsExactly("-", "-port=2");
@@ -138,8 +187,9 @@ class CommandLineTest {
 
     @Test
     void suggestsClosestFlag() {
-        assertThat(read(Map.of(), "", "-prot=1")).isEqualTo(
-                new ParseResult.Rejected(List.of("flag provided but not defined: -prot", "did you mean -port?")));
+        assertThat(read(Map.of(), "", "-prot=1"))
+                .isEqualTo(new ParseResult.Rejected(
+                        List.of("flag provided but not defined: -prot", "did you mean -port?")));
     }
 
     @Test
@@ -166,9 +216,13 @@ class CommandLineTest {
 
     @Test
     void derivesVariableNamesAndPrefixesGlobalOnes() {
-        assertThat(accepted(read(Map.of("PORT_GRPC", "7", "VOLUMEID", "3"), "")).values().integer("port.grpc")).isEqualTo(7);
+        assertThat(accepted(read(Map.of("PORT_GRPC", "7", "VOLUMEID", "3"), ""))
+                        .values()
+                        .integer("port.grpc"))
+                .isEqualTo(7);
         FlagTable global = FlagTable.global(List.of(Flag.integer("v", 0, "verbosity")));
-        ParseResult read = new CommandLine(global, Map.of("V", "1", "WEED_V", "2"), file -> Optional.empty()).read(List.of());
+        ParseResult read =
+                new CommandLine(global, Map.of("V", "1", "WEED_V", "2"), file -> Optional.empty()).read(List.of());
         assertThat(accepted(read).values().integer("v")).isEqualTo(2);
     }
 
@@ -177,10 +231,12 @@ class CommandLineTest {
         Map<String, String> environment = Map.of("PORT", "tcp://10.0.0.1:80");
         assertThat(rejection(read(environment, "")))
                 .isEqualTo("invalid value \"tcp://10.0.0.1:80\" for environment variable port: parse error");
-        assertThat(accepted(read(environment, "", "-port=1")).values().integer("port")).isEqualTo(1);
+        assertThat(accepted(read(environment, "", "-port=1")).values().integer("port"))
+                .isEqualTo(1);
         assertThat(rejection(read(Map.of("PORT", ""), "")))
                 .isEqualTo("invalid value \"\" for environment variable port: parse error");
-        assertThat(accepted(read(Map.of("DIR", ""), "")).values().isGiven("dir")).isTrue();
+        assertThat(accepted(read(Map.of("DIR", ""), "")).values().isGiven("dir"))
+                .isTrue();
     }
 
     @Test
@@ -196,13 +252,16 @@ class CommandLineTest {
                 --wait=1s
                 unknown=9
                 """;
-        FlagValues values = accepted(read(Map.of(), options, "-options=my.options")).values();
+        FlagValues values =
+                accepted(read(Map.of(), options, "-options=my.options")).values();
         assertThat(values.integer("port")).isEqualTo(1);
         assertThat(values.unsigned("sizeMB")).isEqualTo(5);
         assertThat(values.decimal("share")).isEqualTo(0.7);
         assertThat(values.isOn("on")).isTrue();
         assertThat(values.text("dir")).isEqualTo("= \"x\" # not a comment");
-        assertThat(values.isGiven("wait")).as("a second dash makes the key unknown").isFalse();
+        assertThat(values.isGiven("wait"))
+                .as("a second dash makes the key unknown")
+                .isFalse();
     }
 
     @Test
@@ -211,14 +270,16 @@ class CommandLineTest {
                 .isEqualTo("invalid value \"= 1\" for configuration variable port: parse error");
         assertThat(rejection(read(Map.of(), "", "-options=missing")))
                 .isEqualTo("cannot read the options file missing: no such file");
-        assertThat(accepted(read(Map.of(), "port=x", "-options=")).values().integer("port")).isEqualTo(8080);
+        assertThat(accepted(read(Map.of(), "port=x", "-options=")).values().integer("port"))
+                .isEqualTo(8080);
     }
 
     @Test
     void readsGlobalFlagsFromSubcommandOptionsFile() {
         List<String> line = List.of("server", "-dir=x", "--options", "my.options");
         assertThat(CommandLine.optionsFileIn(line)).contains("my.options");
-        ParseResult read = new CommandLine(TABLE, Map.of(), file -> text(file, "port=3")).read(line, CommandLine.optionsFileIn(line));
+        ParseResult read = new CommandLine(TABLE, Map.of(), file -> text(file, "port=3"))
+                .read(line, CommandLine.optionsFileIn(line));
         assertThat(accepted(read).values().integer("port")).isEqualTo(3);
         assertThat(accepted(read).positionals()).startsWith("server");
     }
@@ -226,8 +287,12 @@ class CommandLineTest {
     @Test
     void listsFlagsSortedWithTypeHelpAndDefault() {
         assertThat(FlagUsage.of(FlagTable.of(List.of(
-                        Flag.text("z", "a\"b", "last"), Flag.toggle("v", true, "one letter"), Flag.integer("n", 0, "none shown"),
+                        Flag.text("z", "a\"b", "last"),
+                        Flag.toggle("v", true, "one letter"),
+                        Flag.integer("n", 0, "none shown"),
                         Flag.duration("wait", "24h", "two\nlines").ignored("waiting")))))
-                .isEqualTo("  -n int\n    \tnone shown\n  -options string\n    \tfile of flag values, one name=value" + " per line\n  -v\tone letter (default true)\n  -wait duration\n    \ttwo\n    \tlines" + " (default 24h0m0s) [not supported yet]\n  -z string\n    \tlast (default \"a\\\"b\")\n");
+                .isEqualTo("  -n int\n    \tnone shown\n  -options string\n    \tfile of flag values, one name=value"
+                        + " per line\n  -v\tone letter (default true)\n  -wait duration\n    \ttwo\n    \tlines"
+                        + " (default 24h0m0s) [not supported yet]\n  -z string\n    \tlast (default \"a\\\"b\")\n");
     }
 }

@@ -12,12 +12,20 @@ import org.junit.jupiter.api.Test;
 class ShownFlagTest {
     @Test
     void masksSecrets() {
-        FlagTable table = FlagTable.bare(List.of(Flag.text("password", "", "").secret(), Flag.text("other", "", "").secret(),
-                Flag.text("queue", "", ""), Flag.toggle("on", true, ""), Flag.integer("port", 80, "")));
+        FlagTable table = FlagTable.bare(List.of(
+                Flag.text("password", "", "").secret(),
+                Flag.text("other", "", "").secret(),
+                Flag.text("queue", "", ""),
+                Flag.toggle("on", true, ""),
+                Flag.integer("port", 80, "")));
         ParseResult read = new CommandLine(table, Map.of("PORT", "81"), path -> Optional.empty())
                 .read(List.of("-password=x", "-queue=amqp://me:x@host/", "-on=1"));
-        assertThat(((ParseResult.Parsed) read).values().shown()).containsExactly(new ShownFlag("on", "true", "true", Origin.COMMAND_LINE),
-                new ShownFlag("other", "", "", Origin.DEFAULT), new ShownFlag("password", "set", "", Origin.COMMAND_LINE),
-                new ShownFlag("port", "81", "80", Origin.ENVIRONMENT), new ShownFlag("queue", "set", "", Origin.COMMAND_LINE));
+        assertThat(((ParseResult.Parsed) read).values().shown())
+                .containsExactly(
+                        new ShownFlag("on", "true", "true", Origin.COMMAND_LINE),
+                        new ShownFlag("other", "", "", Origin.DEFAULT),
+                        new ShownFlag("password", "set", "", Origin.COMMAND_LINE),
+                        new ShownFlag("port", "81", "80", Origin.ENVIRONMENT),
+                        new ShownFlag("queue", "set", "", Origin.COMMAND_LINE));
     }
 }

@@ -21,18 +21,25 @@ public final class BodyQueue implements BodyReader {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+
     @GuardedBy("lock")
     private final Deque<ByteBuf> pieces = new ArrayDeque<>();
+
     @GuardedBy("lock")
     private int queuedBytes;
+
     @GuardedBy("lock")
     private boolean full;
+
     @GuardedBy("lock")
     private boolean requested;
+
     @GuardedBy("lock")
     private boolean complete;
+
     @GuardedBy("lock")
     private boolean closed;
+
     @GuardedBy("lock")
     private @Nullable Supplier<? extends IOException> failure;
 

@@ -19,7 +19,12 @@ final class ClientIdleTimer {
     }
 
     /** The action that the connection must take. */
-    enum Verdict { WAIT, CLOSE, HEAD_TOO_SLOW, BODY_TOO_SLOW }
+    enum Verdict {
+        WAIT,
+        CLOSE,
+        HEAD_TOO_SLOW,
+        BODY_TOO_SLOW
+    }
 
     /**
      * A snapshot of a connection's state.
@@ -46,6 +51,7 @@ final class ClientIdleTimer {
     private long stalledSince;
     /** Time spent waiting for the current request's body, and the byte count when that wait began. */
     private long bodyWaitedNanos;
+
     private long bytesBeforeBody;
 
     ClientIdleTimer(HttpTimeouts timeouts, long now) {
@@ -80,7 +86,8 @@ final class ClientIdleTimer {
             case HANDLER -> Verdict.WAIT;
             case REQUEST -> now - silentSince > idleNanos && snapshot.outputMark == 0 ? Verdict.CLOSE : Verdict.WAIT;
             case REST_OF_HEAD -> now - phaseSince > headNanos ? Verdict.HEAD_TOO_SLOW : Verdict.WAIT;
-            case BODY -> now - silentSince > bodyNanos || isBodyTooSlow(snapshot) ? Verdict.BODY_TOO_SLOW : Verdict.WAIT;
+            case BODY ->
+                now - silentSince > bodyNanos || isBodyTooSlow(snapshot) ? Verdict.BODY_TOO_SLOW : Verdict.WAIT;
             case LINGER -> now - phaseSince > lingerNanos ? Verdict.CLOSE : Verdict.WAIT;
         };
     }

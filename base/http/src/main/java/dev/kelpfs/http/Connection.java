@@ -41,8 +41,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final ResponseWriter writer = new ResponseWriter(this);
     private final IncomingBody body;
     private final ClientIdleTimer idleTimer;
+
     @SuppressWarnings("NullAway.Init") // set when the handler is added to the pipeline
     private ChannelHandlerContext context;
+
     private @Nullable HttpExchange current;
     private long requests;
     private boolean responseSent;
@@ -60,7 +62,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.loopState = loopState;
         this.decoder = new RequestDecoder(serverContext.options().limits(), this);
         this.body = new IncomingBody(serverContext.runtime().collectedBodies());
-        this.idleTimer = new ClientIdleTimer(serverContext.options().timeouts(), serverContext.runtime().ticker().nanos());
+        this.idleTimer = new ClientIdleTimer(
+                serverContext.options().timeouts(),
+                serverContext.runtime().ticker().nanos());
     }
 
     RequestDecoder decoder() {
@@ -156,7 +160,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         boolean closedByTls = event instanceof SslCloseCompletionEvent end && end.isSuccess();
-        if (closedByTls || event instanceof ChannelInputShutdownEvent || event instanceof ChannelInputShutdownReadComplete) {
+        if (closedByTls
+                || event instanceof ChannelInputShutdownEvent
+                || event instanceof ChannelInputShutdownReadComplete) {
             inputEnded = true;
             afterDecoding();
         }
@@ -177,7 +183,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof IOException) LOG.debug("connection {} failed", ctx.channel(), cause);
-        else if (cause.getCause() instanceof SSLException rejection) LOG.info("TLS connection {} rejected: {}", ctx.channel(), rejection.getMessage());
+        else if (cause.getCause() instanceof SSLException rejection)
+            LOG.info("TLS connection {} rejected: {}", ctx.channel(), rejection.getMessage());
         else LOG.warn("closing connection {} after an unexpected failure", ctx.channel(), cause);
         ctx.close();
     }
@@ -190,7 +197,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else if (!body.isUndecided()) {
             throw new IllegalStateException("the request body already has a consumer");
         } else if (body.declaredBytes() > maxBytes) {
-            exchange.fail(new HttpException(413, "request body of " + body.declaredBytes() + " bytes exceeds this endpoint's limit of " + maxBytes + " bytes"));
+            exchange.fail(new HttpException(
+                    413,
+                    "request body of " + body.declaredBytes() + " bytes exceeds this endpoint's limit of " + maxBytes
+                            + " bytes"));
         } else {
             body.collect(maxBytes, then);
             sendContinue();
@@ -205,7 +215,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     void streamBody(HttpExchange exchange) {
         if (current != exchange || !body.isUndecided()) return;
         BodyQueue queue = new BodyQueue(
-                serverContext.options().limits().requestWindowBytes(), serverContext.runtime().requestWindows(),
+                serverContext.options().limits().requestWindowBytes(),
+                serverContext.runtime().requestWindows(),
                 () -> onLoop(exchange, () -> {
                     sendContinue();
                     moreBody();
@@ -230,7 +241,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
             writer.write(exchange, response);
         } catch (RuntimeException bug) {
             // Part of the response may already have been sent, so the connection must be closed.
-            LOG.error("failed to write the response to {} {}", exchange.request().method(), exchange.request().rawPath(), bug);
+            LOG.error(
+                    "failed to write the response to {} {}",
+                    exchange.request().method(),
+                    exchange.request().rawPath(),
+                    bug);
             exchange.drop(response);
             closeNow();
         }
@@ -268,7 +283,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             writer.writeSwitch(protocol);
             current = null;
             exchange.end();
-            MessageServerChannel next = new MessageServerChannel(handler, serverContext.runtime().handlers());
+            MessageServerChannel next =
+                    new MessageServerChannel(handler, serverContext.runtime().handlers());
             messages = next;
             ChannelPipeline pipeline = context.pipeline();
             pipeline.addLast(next);
@@ -294,9 +310,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Checks the timeouts. Called periodically. */
     void checkTimeouts(long nowNanos) {
         long received = decoder.bytesIn() + (messages == null ? 0 : messages.messages());
-        var snapshot = new ClientIdleTimer.Snapshot(waiting(), requests, received, ResponseWriter.outputMark(context.channel()));
+        var snapshot = new ClientIdleTimer.Snapshot(
+                waiting(), requests, received, ResponseWriter.outputMark(context.channel()));
         switch (idleTimer.check(snapshot, nowNanos)) {
-            case WAIT -> { }
+            case WAIT -> {}
             case CLOSE -> closeNow();
             case HEAD_TOO_SLOW -> reject(new HttpException(408, "timed out reading the request headers"));
             case BODY_TOO_SLOW -> {
@@ -307,7 +324,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private ClientIdleTimer.Waiting waiting() {
-        if (messages != null) return messages.isBusy() ? ClientIdleTimer.Waiting.HANDLER : ClientIdleTimer.Waiting.REQUEST;
+        if (messages != null)
+            return messages.isBusy() ? ClientIdleTimer.Waiting.HANDLER : ClientIdleTimer.Waiting.REQUEST;
         if (lingering) return ClientIdleTimer.Waiting.LINGER;
         if (closing) return ClientIdleTimer.Waiting.HANDLER;
         if (current != null) return body.wantsBytes() ? ClientIdleTimer.Waiting.BODY : ClientIdleTimer.Waiting.HANDLER;
@@ -317,9 +335,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void onHead(HttpRequest head) {
         HttpExchange exchange;
         try {
-            if (head.decoderResult().isFailure()) throw RequestHeadValidator.undecodable(head.decoderResult().cause());
+            if (head.decoderResult().isFailure())
+                throw RequestHeadValidator.undecodable(head.decoderResult().cause());
             requests++;
-            long length = RequestHeadValidator.bodyLength(head, serverContext.options().limits().maxHeaders());
+            long length = RequestHeadValidator.bodyLength(
+                    head, serverContext.options().limits().maxHeaders());
             RequestTarget target = RequestTarget.parse(head.uri());
             continuePending = RequestHeadValidator.expectsContinue(head);
             body.begin(length);
@@ -338,7 +358,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         try {
             long max = serverContext.options().limits().maxBodyBytes();
             if (body.declaredBytes() > max) {
-                throw new HttpException(413, "request body of " + body.declaredBytes() + " bytes exceeds the limit of " + max + " bytes");
+                throw new HttpException(
+                        413,
+                        "request body of " + body.declaredBytes() + " bytes exceeds the limit of " + max + " bytes");
             }
             CrossSiteRequests.check(exchange.request(), serverContext.options().allowedOrigins());
             serverContext.routes().find(exchange.request()).handle(exchange);
@@ -434,7 +456,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else if (current == null && !closing) {
             closeAfterFlush();
         } else if (current != null && body.wantsBytes()) {
-            abort(new RequestBodyException(400, "the request body was truncated after " + body.receivedBytes() + " bytes" + (body.declaredBytes() < 0 ? "" : " of " + body.declaredBytes())));
+            abort(new RequestBodyException(
+                    400,
+                    "the request body was truncated after " + body.receivedBytes() + " bytes"
+                            + (body.declaredBytes() < 0 ? "" : " of " + body.declaredBytes())));
         }
     }
 
@@ -480,7 +505,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void observeEnd(HttpExchange exchange, int status) {
         ExchangeObserver observer = serverContext.options().observer();
         if (observer == ExchangeObserver.NONE) return;
-        observer.completed(exchange.request(), status, serverContext.runtime().ticker().nanos() - exchange.startNanos());
+        observer.completed(
+                exchange.request(), status, serverContext.runtime().ticker().nanos() - exchange.startNanos());
     }
 
     /** Runs {@code task} on the event loop if the exchange is still current. Thread-safe. */

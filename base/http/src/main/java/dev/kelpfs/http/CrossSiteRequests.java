@@ -22,7 +22,8 @@ public final class CrossSiteRequests {
      */
     static void check(Request request, Predicate<String> allowedOrigins) {
         HttpMethod method = request.method();
-        if (HttpMethod.GET.equals(method) || HttpMethod.HEAD.equals(method) || HttpMethod.OPTIONS.equals(method)) return;
+        if (HttpMethod.GET.equals(method) || HttpMethod.HEAD.equals(method) || HttpMethod.OPTIONS.equals(method))
+            return;
         if (isCrossSite(request)) requireAllowed(request, allowedOrigins);
     }
 
@@ -34,8 +35,11 @@ public final class CrossSiteRequests {
         return exchange -> {
             Request request = exchange.request();
             // Over plain HTTP, browsers do not report which page a GET originates from.
-            boolean isAmbiguous = request.isRead() && request.header(SITE).isEmpty()
-                    && request.header(HttpHeaderNames.USER_AGENT).filter(name -> name.startsWith("Mozilla/")).isPresent();
+            boolean isAmbiguous = request.isRead()
+                    && request.header(SITE).isEmpty()
+                    && request.header(HttpHeaderNames.USER_AGENT)
+                            .filter(name -> name.startsWith("Mozilla/"))
+                            .isPresent();
             if (isAmbiguous || (request.isRead() && isCrossSite(request))) requireAllowed(request, origin -> false);
             handler.handle(exchange);
         };
@@ -45,13 +49,17 @@ public final class CrossSiteRequests {
         String site = request.header(SITE).orElse("");
         if (!site.isEmpty()) return !site.equals("same-origin") && !site.equals("none");
         String origin = request.header(HttpHeaderNames.ORIGIN).orElse("");
-        return !origin.isEmpty() && !origin.endsWith("://" + request.header(HttpHeaderNames.HOST).orElse(""));
+        return !origin.isEmpty()
+                && !origin.endsWith("://" + request.header(HttpHeaderNames.HOST).orElse(""));
     }
 
     private static void requireAllowed(Request request, Predicate<String> allowedOrigins) {
         String origin = request.header(HttpHeaderNames.ORIGIN).orElse("");
         if (allowedOrigins.test(origin)) return;
         String page = "cross-site request" + (origin.isEmpty() ? "" : " (" + origin + ")");
-        throw new HttpException(403, page + " is not allowed to make changes; to allow it, add its origin to cors.allowed_origins.values in" + " security.toml; from a terminal, use curl");
+        throw new HttpException(
+                403,
+                page + " is not allowed to make changes; to allow it, add its origin to cors.allowed_origins.values in"
+                        + " security.toml; from a terminal, use curl");
     }
 }

@@ -34,7 +34,10 @@ public final class HttpDates {
         LocalDateTime utc = LocalDateTime.ofInstant(time, ZoneOffset.UTC);
         StringBuilder out = new StringBuilder(LAYOUT.length());
         out.append(DAYS.get(utc.getDayOfWeek().ordinal())).append(", ");
-        digits(out, utc.getDayOfMonth(), 2).append(' ').append(MONTHS.get(utc.getMonthValue() - 1)).append(' ');
+        digits(out, utc.getDayOfMonth(), 2)
+                .append(' ')
+                .append(MONTHS.get(utc.getMonthValue() - 1))
+                .append(' ');
         digits(out, utc.getYear(), 4).append(' ');
         digits(out, utc.getHour(), 2).append(':');
         digits(out, utc.getMinute(), 2).append(':');
@@ -49,7 +52,11 @@ public final class HttpDates {
         if (!DAYS.contains(day) || month < 0) return Optional.empty();
         try {
             return Optional.of(LocalDateTime.of(
-                            number(text, 12, 16), month + 1, number(text, 5, 7), number(text, 17, 19), number(text, 20, 22),
+                            number(text, 12, 16),
+                            month + 1,
+                            number(text, 5, 7),
+                            number(text, 17, 19),
+                            number(text, 20, 22),
                             number(text, 23, 25))
                     .toInstant(ZoneOffset.UTC));
         } catch (DateTimeException noSuchDate) {

@@ -51,7 +51,8 @@ final class HttpExchange implements Exchange {
 
     @Override
     public boolean shouldStreamRequest() {
-        return IncomingBody.counts(request.contentLength()) && connection.serverContext().runtime().collectedBodies().isExceeded();
+        return IncomingBody.counts(request.contentLength())
+                && connection.serverContext().runtime().collectedBodies().isExceeded();
     }
 
     @Override
@@ -85,7 +86,8 @@ final class HttpExchange implements Exchange {
 
     @Override
     public void upgradeToMessages(CharSequence protocol, MessageHandler handler) {
-        if (request.contentLength() != 0) throw new HttpException(400, "a request with a body cannot upgrade the protocol");
+        if (request.contentLength() != 0)
+            throw new HttpException(400, "a request with a body cannot upgrade the protocol");
         if (!replied.compareAndSet(false, true)) throw new IllegalStateException("response already sent");
         connection.switchTo(this, protocol, handler);
     }
@@ -158,7 +160,8 @@ final class HttpExchange implements Exchange {
         request.setBody(new CollectedBody(bytes));
     }
 
-    @Nullable ByteBuf collected() {
+    @Nullable
+    ByteBuf collected() {
         return collected;
     }
 

@@ -47,33 +47,75 @@ public record HttpLimits(
     }
 
     public HttpLimits withMaxUriBytes(int bytes) {
-        return new HttpLimits(bytes, maxHeaderBytes, maxHeaders, maxBodyBytes, maxConnections, requestWindowBytes,
-                responseWindowBytes, drainBytes);
+        return new HttpLimits(
+                bytes,
+                maxHeaderBytes,
+                maxHeaders,
+                maxBodyBytes,
+                maxConnections,
+                requestWindowBytes,
+                responseWindowBytes,
+                drainBytes);
     }
 
     public HttpLimits withMaxHeaders(int bytes, int count) {
-        return new HttpLimits(maxUriBytes, bytes, count, maxBodyBytes, maxConnections, requestWindowBytes,
-                responseWindowBytes, drainBytes);
+        return new HttpLimits(
+                maxUriBytes,
+                bytes,
+                count,
+                maxBodyBytes,
+                maxConnections,
+                requestWindowBytes,
+                responseWindowBytes,
+                drainBytes);
     }
 
     public HttpLimits withMaxBodyBytes(long bytes) {
-        return new HttpLimits(maxUriBytes, maxHeaderBytes, maxHeaders, bytes, maxConnections, requestWindowBytes,
-                responseWindowBytes, drainBytes);
+        return new HttpLimits(
+                maxUriBytes,
+                maxHeaderBytes,
+                maxHeaders,
+                bytes,
+                maxConnections,
+                requestWindowBytes,
+                responseWindowBytes,
+                drainBytes);
     }
 
     public HttpLimits withMaxConnections(int connections) {
-        return new HttpLimits(maxUriBytes, maxHeaderBytes, maxHeaders, maxBodyBytes, connections, requestWindowBytes,
-                responseWindowBytes, drainBytes);
+        return new HttpLimits(
+                maxUriBytes,
+                maxHeaderBytes,
+                maxHeaders,
+                maxBodyBytes,
+                connections,
+                requestWindowBytes,
+                responseWindowBytes,
+                drainBytes);
     }
 
     public HttpLimits withWindows(int requestBytes, int replyBytes) {
-        return new HttpLimits(maxUriBytes, maxHeaderBytes, maxHeaders, maxBodyBytes, maxConnections, requestBytes,
-                replyBytes, drainBytes);
+        return new HttpLimits(
+                maxUriBytes,
+                maxHeaderBytes,
+                maxHeaders,
+                maxBodyBytes,
+                maxConnections,
+                requestBytes,
+                replyBytes,
+                drainBytes);
     }
 
     public HttpLimits withDrainBytes(int bytes) {
-        return new HttpLimits(maxUriBytes, maxHeaderBytes, maxHeaders, maxBodyBytes, maxConnections, requestWindowBytes,
-                responseWindowBytes, bytes);
+        return new HttpLimits(
+                maxUriBytes,
+                maxHeaderBytes,
+                maxHeaders,
+                maxBodyBytes,
+                maxConnections,
+                requestWindowBytes,
+                responseWindowBytes,
+                bytes);
     }
 
     private static void positive(long value, String name) {

@@ -36,6 +36,7 @@ public final class HttpRuntime implements AutoCloseable {
     private static final int CHUNK_ORDER = 7;
     /** Number of released buffers per size class that an event loop caches for reuse. */
     private static final int SMALL_CACHED = 256;
+
     private static final int NORMAL_CACHED = 32;
     private static final int CLOSE_SECONDS = 5;
 
@@ -44,6 +45,7 @@ public final class HttpRuntime implements AutoCloseable {
      * memory.
      */
     private static final long WINDOW_BYTES = 64 << 20;
+
     private static final long COLLECTED_BYTES = 32 << 20;
 
     private final BufferBudget requestWindows = new BufferBudget(WINDOW_BYTES);
@@ -57,7 +59,11 @@ public final class HttpRuntime implements AutoCloseable {
     private final Ticker ticker;
 
     private HttpRuntime(
-            EventLoopGroup loops, boolean epoll, PooledByteBufAllocator allocator, ExecutorService handlers, InstantSource clock,
+            EventLoopGroup loops,
+            boolean epoll,
+            PooledByteBufAllocator allocator,
+            ExecutorService handlers,
+            InstantSource clock,
             Ticker ticker) {
         this.loops = loops;
         this.epoll = epoll;
@@ -79,15 +85,16 @@ public final class HttpRuntime implements AutoCloseable {
     }
 
     static HttpRuntime start(int loopThreads, InstantSource clock, Ticker ticker, boolean epoll) {
-        if (loopThreads < 1) throw new IllegalArgumentException("at least one event loop is required, got " + loopThreads);
+        if (loopThreads < 1)
+            throw new IllegalArgumentException("at least one event loop is required, got " + loopThreads);
         IoHandlerFactory io = epoll ? RegisteredEpollChannel.factory() : NioIoHandler.newFactory();
         EventLoopGroup loops =
                 new MultiThreadIoEventLoopGroup(loopThreads, new DefaultThreadFactory("kelp-http", true), io);
         // One direct arena per event loop, but only one heap arena, because bodies use direct buffers.
         PooledByteBufAllocator allocator = new PooledByteBufAllocator(
                 true, 1, loopThreads, PAGE_BYTES, CHUNK_ORDER, SMALL_CACHED, NORMAL_CACHED, false);
-        ExecutorService handlers =
-                Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("kelp-http-handler-", 0).factory());
+        ExecutorService handlers = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("kelp-http-handler-", 0).factory());
         return new HttpRuntime(loops, epoll, allocator, handlers, clock, ticker);
     }
 
@@ -105,7 +112,8 @@ public final class HttpRuntime implements AutoCloseable {
     @Override
     public void close() {
         handlers.shutdownNow();
-        loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Returns the event loops, for code that opens its own connections. */

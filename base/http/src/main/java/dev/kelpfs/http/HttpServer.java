@@ -24,9 +24,12 @@ import org.slf4j.LoggerFactory;
 public final class HttpServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
     private static final int ACCEPT_QUEUE = 1024;
+
     @SuppressWarnings("StringConcatToTextBlock") // explicit CRLF line endings are clearer for wire data
-    private static final byte[] TOO_MANY = ("HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nRetry-After: 1\r\n"
-            + "Connection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] TOO_MANY =
+            ("HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nRetry-After: 1\r\n"
+                            + "Connection: close\r\n\r\n")
+                    .getBytes(StandardCharsets.US_ASCII);
 
     private final ServerContext serverContext;
     private final List<Channel> listeners;
@@ -61,7 +64,8 @@ public final class HttpServer implements AutoCloseable {
      *
      * @throws IOException if the socket cannot be created; the message includes its path
      */
-    public static HttpServer startLocal(HttpRuntime runtime, HttpServerOptions options, Routes routes, Path socket) throws IOException {
+    public static HttpServer startLocal(HttpRuntime runtime, HttpServerOptions options, Routes routes, Path socket)
+            throws IOException {
         ServerContext serverContext = new ServerContext(runtime, options, routes);
         serverContext.start();
         HttpServer server = new HttpServer(serverContext, new CopyOnWriteArrayList<>());
@@ -81,8 +85,11 @@ public final class HttpServer implements AutoCloseable {
 
     /** Returns the bound addresses, excluding Unix sockets. */
     public List<InetSocketAddress> addresses() {
-        return listeners.stream().map(Channel::localAddress)
-                .filter(InetSocketAddress.class::isInstance).map(InetSocketAddress.class::cast).toList();
+        return listeners.stream()
+                .map(Channel::localAddress)
+                .filter(InetSocketAddress.class::isInstance)
+                .map(InetSocketAddress.class::cast)
+                .toList();
     }
 
     /**
@@ -92,9 +99,12 @@ public final class HttpServer implements AutoCloseable {
      * @throws IOException if the socket cannot be created; the message includes its path
      */
     public void listen(Path socket) throws IOException {
-        ServerBootstrap bootstrap = bootstrap(serverContext, Optional.empty()).channel(serverContext.runtime().localServerChannelType());
+        ServerBootstrap bootstrap = bootstrap(serverContext, Optional.empty())
+                .channel(serverContext.runtime().localServerChannelType());
         var bound = bootstrap.bind(serverContext.runtime().localAddress(socket)).awaitUninterruptibly();
-        if (!bound.isSuccess()) throw new IOException("cannot listen on " + socket + ": " + bound.cause().getMessage(), bound.cause());
+        if (!bound.isSuccess())
+            throw new IOException(
+                    "cannot listen on " + socket + ": " + bound.cause().getMessage(), bound.cause());
         listeners.add(bound.channel());
     }
 
@@ -115,7 +125,8 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private static void bindAll(ServerContext serverContext, List<Channel> listeners) throws IOException {
-        ServerBootstrap bootstrap = bootstrap(serverContext, serverContext.options().tls().map(TlsLayer::ofServer))
+        ServerBootstrap bootstrap = bootstrap(
+                        serverContext, serverContext.options().tls().map(TlsLayer::ofServer))
                 .channel(serverContext.runtime().serverChannelType())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
@@ -191,7 +202,8 @@ public final class HttpServer implements AutoCloseable {
         String advice = isAbsent(cause)
                 ? ": this host has no such address; choose a different -ip or -ip.bind"
                 : ": another server may be using the port; stop it or choose a different -port";
-        BindException named = new BindException("cannot listen for HTTP on " + where + advice + " (" + cause.getMessage() + ")");
+        BindException named =
+                new BindException("cannot listen for HTTP on " + where + advice + " (" + cause.getMessage() + ")");
         named.initCause(cause);
         return named;
     }

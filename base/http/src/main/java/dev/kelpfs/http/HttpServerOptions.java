@@ -36,8 +36,15 @@ public record HttpServerOptions(
 
     /** Returns options with default limits and timeouts, plain-text errors and no observer. */
     public static HttpServerOptions on(List<InetSocketAddress> addresses) {
-        return new HttpServerOptions(addresses, List.of(), HttpLimits.defaults(), HttpTimeouts.defaults(),
-                ErrorResponses.plainText(), ExchangeObserver.NONE, Optional.empty(), origin -> false);
+        return new HttpServerOptions(
+                addresses,
+                List.of(),
+                HttpLimits.defaults(),
+                HttpTimeouts.defaults(),
+                ErrorResponses.plainText(),
+                ExchangeObserver.NONE,
+                Optional.empty(),
+                origin -> false);
     }
 
     public HttpServerOptions withAdditionalAddresses(List<InetSocketAddress> changed) {
@@ -45,23 +52,28 @@ public record HttpServerOptions(
     }
 
     public HttpServerOptions withLimits(HttpLimits changed) {
-        return new HttpServerOptions(addresses, additionalAddresses, changed, timeouts, errors, observer, tls, allowedOrigins);
+        return new HttpServerOptions(
+                addresses, additionalAddresses, changed, timeouts, errors, observer, tls, allowedOrigins);
     }
 
     public HttpServerOptions withTimeouts(HttpTimeouts changed) {
-        return new HttpServerOptions(addresses, additionalAddresses, limits, changed, errors, observer, tls, allowedOrigins);
+        return new HttpServerOptions(
+                addresses, additionalAddresses, limits, changed, errors, observer, tls, allowedOrigins);
     }
 
     public HttpServerOptions withErrors(ErrorResponses changed) {
-        return new HttpServerOptions(addresses, additionalAddresses, limits, timeouts, changed, observer, tls, allowedOrigins);
+        return new HttpServerOptions(
+                addresses, additionalAddresses, limits, timeouts, changed, observer, tls, allowedOrigins);
     }
 
     public HttpServerOptions withObserver(ExchangeObserver changed) {
-        return new HttpServerOptions(addresses, additionalAddresses, limits, timeouts, errors, changed, tls, allowedOrigins);
+        return new HttpServerOptions(
+                addresses, additionalAddresses, limits, timeouts, errors, changed, tls, allowedOrigins);
     }
 
     public HttpServerOptions withTls(Optional<Tls> changed) {
-        return new HttpServerOptions(addresses, additionalAddresses, limits, timeouts, errors, observer, changed, allowedOrigins);
+        return new HttpServerOptions(
+                addresses, additionalAddresses, limits, timeouts, errors, observer, changed, allowedOrigins);
     }
 
     public HttpServerOptions withAllowedOrigins(Predicate<String> changed) {

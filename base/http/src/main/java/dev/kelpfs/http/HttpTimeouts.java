@@ -18,7 +18,11 @@ import java.time.Duration;
 public record HttpTimeouts(
         Duration idle, Duration head, Duration body, int minBodyBytesPerSecond, Duration linger, Duration drain) {
     private static final HttpTimeouts DEFAULTS = new HttpTimeouts(
-            Duration.ofSeconds(30), Duration.ofSeconds(20), Duration.ofSeconds(30), 512, Duration.ofSeconds(2),
+            Duration.ofSeconds(30),
+            Duration.ofSeconds(20),
+            Duration.ofSeconds(30),
+            512,
+            Duration.ofSeconds(2),
             Duration.ofSeconds(10));
 
     public HttpTimeouts {
@@ -27,7 +31,8 @@ public record HttpTimeouts(
         positive(body, "body");
         positive(linger, "linger");
         if (minBodyBytesPerSecond < 0) {
-            throw new IllegalArgumentException("minBodyBytesPerSecond must not be negative, got " + minBodyBytesPerSecond);
+            throw new IllegalArgumentException(
+                    "minBodyBytesPerSecond must not be negative, got " + minBodyBytesPerSecond);
         }
         if (drain.isNegative()) throw new IllegalArgumentException("drain must not be negative, got " + drain);
     }

@@ -128,7 +128,11 @@ final class IncomingBody {
     }
 
     /** The result of {@link #accept}. */
-    enum Accepted { YES, TOO_LARGE, TOO_MUCH_DISCARDED }
+    enum Accepted {
+        YES,
+        TOO_LARGE,
+        TOO_MUCH_DISCARDED
+    }
 
     /** Accepts a piece and takes ownership of it. */
     Accepted accept(ByteBuf piece, ByteBufAllocator allocator, long maxBodyBytes, int drainBytes) {
@@ -157,7 +161,8 @@ final class IncomingBody {
      *
      * @return the callback for the collected body, if any
      */
-    @Nullable Consumer<ByteBuf> end() {
+    @Nullable
+    Consumer<ByteBuf> end() {
         Mode was = mode;
         mode = Mode.COMPLETE;
         stopCollecting();
@@ -213,7 +218,8 @@ final class IncomingBody {
         }
         if (collected == null) {
             // Grow the buffer as bytes arrive, so that a large Content-Length alone uses no memory.
-            int likely = declaredBytes < 0 ? piece.readableBytes() : (int) Math.min(declaredBytes, INITIAL_BUFFER_BYTES);
+            int likely =
+                    declaredBytes < 0 ? piece.readableBytes() : (int) Math.min(declaredBytes, INITIAL_BUFFER_BYTES);
             collected = allocator.buffer(likely, maxCollectBytes);
         }
         collected.writeBytes(piece);

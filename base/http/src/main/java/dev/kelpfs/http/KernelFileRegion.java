@@ -35,7 +35,8 @@ final class KernelFileRegion extends AbstractReferenceCounted implements FileReg
 
     private long copy(WritableByteChannel target, long position) throws IOException {
         ByteBuffer window = ByteBuffer.allocate((int) Math.min(COPIED_BYTES, count() - position));
-        if (bytes.read(window, position) <= 0) throw new EOFException("unexpected end of file: " + (count() - position) + " bytes missing");
+        if (bytes.read(window, position) <= 0)
+            throw new EOFException("unexpected end of file: " + (count() - position) + " bytes missing");
         return target.write(window.flip());
     }
 

@@ -40,8 +40,11 @@ public final class KnownParameters {
         if (query.isEmpty()) return Optional.empty();
         for (Map.Entry<String, List<String>> given : query.values().entrySet()) {
             List<String> values = given.getValue();
-            if (values.size() > 1 && names.contains(given.getKey()) && values.stream().distinct().count() > 1) {
-                return Optional.of("parameter " + given.getKey() + " has conflicting values \"" + String.join("\" and \"", values) + "\"; specify it once");
+            if (values.size() > 1
+                    && names.contains(given.getKey())
+                    && values.stream().distinct().count() > 1) {
+                return Optional.of("parameter " + given.getKey() + " has conflicting values \""
+                        + String.join("\" and \"", values) + "\"; specify it once");
             }
         }
         return fault(query.values().keySet());

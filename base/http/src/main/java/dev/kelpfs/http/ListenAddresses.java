@@ -22,14 +22,15 @@ public final class ListenAddresses {
      * @throws UnknownHostException if the name cannot be resolved; the message includes the name
      */
     public static List<InetSocketAddress> of(String host, int port) throws UnknownHostException {
-        String withoutBrackets = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+        String withoutBrackets =
+                host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
         if (withoutBrackets.isEmpty()) return List.of(new InetSocketAddress(port));
         InetAddress[] found;
         try {
             found = InetAddress.getAllByName(withoutBrackets);
         } catch (UnknownHostException unknown) {
-            UnknownHostException named = new UnknownHostException(
-                    "cannot listen on \"" + withoutBrackets + "\": the host name does not resolve; choose a different -ip or -ip.bind");
+            UnknownHostException named = new UnknownHostException("cannot listen on \"" + withoutBrackets
+                    + "\": the host name does not resolve; choose a different -ip or -ip.bind");
             named.initCause(unknown);
             throw named;
         }
@@ -42,9 +43,12 @@ public final class ListenAddresses {
 
     /** Returns the loopback address for local tools, unless one of {@code addresses} already covers it. */
     public static List<InetSocketAddress> additionalLoopback(List<InetSocketAddress> addresses) {
-        boolean reachable = addresses.stream().map(InetSocketAddress::getAddress)
+        boolean reachable = addresses.stream()
+                .map(InetSocketAddress::getAddress)
                 .anyMatch(ip -> ip.isAnyLocalAddress() || ip.isLoopbackAddress());
         return reachable
-                ? List.of() : List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), addresses.get(0).getPort()));
+                ? List.of()
+                : List.of(new InetSocketAddress(
+                        InetAddress.getLoopbackAddress(), addresses.get(0).getPort()));
     }
 }

@@ -35,6 +35,7 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
 
     @SuppressWarnings("NullAway.Init") // set when the handler is added to the pipeline
     private ChannelHandlerContext context;
+
     private @Nullable ByteBuf batch;
     private boolean flushing;
 
@@ -63,7 +64,8 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
             out.writeInt(0).writeInt(id);
             content.accept(out);
             int bytes = out.writerIndex() - start - LENGTH_BYTES;
-            if (bytes - ID_BYTES > MAX_BYTES) throw new IllegalArgumentException("message too long: " + bytes + " bytes");
+            if (bytes - ID_BYTES > MAX_BYTES)
+                throw new IllegalArgumentException("message too long: " + bytes + " bytes");
             out.setInt(start, bytes);
             written = true;
         } finally {
@@ -99,8 +101,12 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
         while (in.readableBytes() >= LENGTH_BYTES + ID_BYTES && ctx.channel().isActive()) {
             int bytes = in.getInt(in.readerIndex());
             if (bytes < ID_BYTES || bytes - ID_BYTES > MAX_BYTES) {
-                LOG.warn("{} sent a message of {} bytes, expected {} to {}; closing the connection",
-                        ctx.channel().remoteAddress(), bytes, ID_BYTES, ID_BYTES + MAX_BYTES);
+                LOG.warn(
+                        "{} sent a message of {} bytes, expected {} to {}; closing the connection",
+                        ctx.channel().remoteAddress(),
+                        bytes,
+                        ID_BYTES,
+                        ID_BYTES + MAX_BYTES);
                 in.skipBytes(in.readableBytes());
                 ctx.close();
                 return;

@@ -64,8 +64,9 @@ final class MessageServerChannel extends MessageChannel {
         ended = true;
         // The client receives all responses, then EOF, and closes. The task that flushes the responses was queued
         // before this one.
-        channel.eventLoop().execute(() ->
-                channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> TlsLayer.endOutput(channel)));
+        channel.eventLoop()
+                .execute(() -> channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
+                        .addListener(written -> TlsLayer.endOutput(channel)));
     }
 
     @Override
@@ -96,7 +97,9 @@ final class MessageServerChannel extends MessageChannel {
     }
 
     private void readIfPossible() {
-        boolean hasCapacity = pending < MAX_PENDING && pendingBytes < MAX_PENDING_BYTES && channel().isWritable();
+        boolean hasCapacity = pending < MAX_PENDING
+                && pendingBytes < MAX_PENDING_BYTES
+                && channel().isWritable();
         if (channel().config().isAutoRead() != hasCapacity) channel().config().setAutoRead(hasCapacity);
     }
 

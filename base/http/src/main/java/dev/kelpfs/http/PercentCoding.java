@@ -27,7 +27,10 @@ public final class PercentCoding {
         StringBuilder out = new StringBuilder(path.length() + 8);
         for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
             char c = (char) (b & 0xff);
-            boolean plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || PLAIN_IN_PATH.indexOf(c) >= 0;
+            boolean plain = (c >= 'a' && c <= 'z')
+                    || (c >= 'A' && c <= 'Z')
+                    || (c >= '0' && c <= '9')
+                    || PLAIN_IN_PATH.indexOf(c) >= 0;
             if (plain) out.append(c);
             else out.append('%').append(HEX[c >> 4]).append(HEX[c & 15]);
         }

@@ -26,8 +26,10 @@ final class PlainTextDetector extends ChannelInboundHandlerAdapter {
         bytes.release();
         if (rejected) return;
         rejected = true;
-        context.writeAndFlush(ByteBufUtil.writeAscii(context.alloc(), "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\n"
-                + "Content-Length: " + REASON.length() + "\r\nConnection: close\r\n\r\n" + REASON))
+        context.writeAndFlush(ByteBufUtil.writeAscii(
+                        context.alloc(),
+                        "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\n" + "Content-Length: "
+                                + REASON.length() + "\r\nConnection: close\r\n\r\n" + REASON))
                 .addListener(sent -> context.close());
     }
 }

@@ -21,6 +21,8 @@ public final class PrometheusHandler implements BlockingHandler {
     public Response handle(Request request) throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream(DEFAULT_BYTES);
         writer.write(text, registry.scrape());
-        return Response.of(200).header(HttpHeaderNames.CONTENT_TYPE, writer.getContentType()).body(text.toByteArray());
+        return Response.of(200)
+                .header(HttpHeaderNames.CONTENT_TYPE, writer.getContentType())
+                .body(text.toByteArray());
     }
 }

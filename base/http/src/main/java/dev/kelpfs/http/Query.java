@@ -80,7 +80,8 @@ public final class Query {
     }
 
     private static Optional<String> addPart(String part, Map<String, List<String>> values) {
-        if (part.indexOf(';') >= 0) return Optional.of("unescaped semicolon in the query (\"" + part + "\"); use & or %3B");
+        if (part.indexOf(';') >= 0)
+            return Optional.of("unescaped semicolon in the query (\"" + part + "\"); use & or %3B");
         int equals = part.indexOf('=');
         Optional<String> name = PercentCoding.decodeQueryPart(equals < 0 ? part : part.substring(0, equals));
         Optional<String> value = PercentCoding.decodeQueryPart(equals < 0 ? "" : part.substring(equals + 1));

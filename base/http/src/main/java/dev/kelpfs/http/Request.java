@@ -25,6 +25,7 @@ public final class Request {
     private final long contentLength;
     /** Null for an in-process request. */
     private final @Nullable Channel channel;
+
     private BodyReader body = BodyReader.empty();
     private @Nullable Query query;
 

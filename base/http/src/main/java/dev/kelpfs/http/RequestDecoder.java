@@ -21,8 +21,10 @@ final class RequestDecoder extends HttpRequestDecoder {
     private static final int MAX_PIECE_BYTES = 64 << 10;
 
     private final Connection connection;
+
     @SuppressWarnings("NullAway.Init") // set when the handler is added to the pipeline
     private ChannelHandlerContext context;
+
     private boolean decoding;
     private boolean headStarted;
     private long bytesIn;
@@ -54,7 +56,8 @@ final class RequestDecoder extends HttpRequestDecoder {
             return;
         }
         decode(message);
-        if (holdsBytes() && connection.isDecodingPaused()) ctx.channel().config().setAutoRead(false);
+        if (holdsBytes() && connection.isDecodingPaused())
+            ctx.channel().config().setAutoRead(false);
     }
 
     @Override
@@ -74,7 +77,8 @@ final class RequestDecoder extends HttpRequestDecoder {
     void resume() throws Exception {
         if (decoding || context.isRemoved()) return;
         if (holdsBytes()) decode(Unpooled.EMPTY_BUFFER);
-        if (!(holdsBytes() && connection.isDecodingPaused())) context.channel().config().setAutoRead(true);
+        if (!(holdsBytes() && connection.isDecodingPaused()))
+            context.channel().config().setAutoRead(true);
     }
 
     /** Returns whether any undecoded bytes are buffered. */

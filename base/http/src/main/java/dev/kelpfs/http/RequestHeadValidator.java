@@ -64,7 +64,8 @@ final class RequestHeadValidator {
      */
     static boolean expectsContinue(HttpRequest head) {
         CharSequence expected = head.headers().get(HttpHeaderNames.EXPECT);
-        return expected != null && HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expected)
+        return expected != null
+                && HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expected)
                 && HttpVersion.HTTP_1_1.equals(head.protocolVersion());
     }
 }

@@ -21,6 +21,7 @@ public final class RequestIds {
     private static final int RANDOM_DIGITS = 8;
     /** SplitMix64 increment and mixing constants. A single atomic add gives each caller a distinct number. */
     private static final long STEP = 0x9e3779b97f4a7c15L;
+
     private static final long FIRST_MIXER = 0xbf58476d1ce4e5b9L;
     private static final long SECOND_MIXER = 0x94d049bb133111ebL;
 

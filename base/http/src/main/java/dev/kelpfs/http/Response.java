@@ -50,7 +50,10 @@ public final class Response {
 
     /** Creates a JSON response with {@code nosniff}. */
     public static Response json(int status, String json) {
-        return of(status).header(CONTENT_TYPE, JSON_TYPE).header(CONTENT_TYPE_OPTIONS, NOSNIFF).body(json);
+        return of(status)
+                .header(CONTENT_TYPE, JSON_TYPE)
+                .header(CONTENT_TYPE_OPTIONS, NOSNIFF)
+                .body(json);
     }
 
     /** Creates a UTF-8 plain-text response. */
@@ -148,8 +151,8 @@ public final class Response {
         return switch (body) {
             case ResponseBody.Empty() -> OptionalLong.of(Math.max(0, headLength));
             case ResponseBody.Bytes(ByteBuf bytes) -> OptionalLong.of(bytes.readableBytes());
-            case ResponseBody.Stream(long length, BodyWriter _) -> length == ResponseBody.Stream.UNKNOWN
-                    ? OptionalLong.empty() : OptionalLong.of(length);
+            case ResponseBody.Stream(long length, BodyWriter _) ->
+                length == ResponseBody.Stream.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(length);
         };
     }
 

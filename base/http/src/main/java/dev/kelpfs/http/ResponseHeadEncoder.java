@@ -132,7 +132,8 @@ final class ResponseHeadEncoder {
     }
 
     private static byte[] statusLine(int status) {
-        return ascii("HTTP/1.1 " + status + " " + HttpResponseStatus.valueOf(status).reasonPhrase() + "\r\n");
+        return ascii(
+                "HTTP/1.1 " + status + " " + HttpResponseStatus.valueOf(status).reasonPhrase() + "\r\n");
     }
 
     private static byte[] ascii(String text) {

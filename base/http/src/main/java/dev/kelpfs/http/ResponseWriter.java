@@ -21,6 +21,7 @@ final class ResponseWriter {
     private static final int NOT_MODIFIED = 304;
     /** Sentinel values for the body length. */
     private static final long NO_LENGTH = -1;
+
     private static final long CHUNKS = -2;
     private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -34,7 +35,11 @@ final class ResponseWriter {
     void write(HttpExchange exchange, Response response) {
         if (response.responseBody() instanceof ResponseBody.Stream body && sendsBody(exchange, response)) {
             try {
-                connection.serverContext().runtime().handlers().execute(new StreamedResponse(connection, exchange, response, body));
+                connection
+                        .serverContext()
+                        .runtime()
+                        .handlers()
+                        .execute(new StreamedResponse(connection, exchange, response, body));
             } catch (RejectedExecutionException stopped) {
                 connection.closeNow();
             }
@@ -145,7 +150,8 @@ final class ResponseWriter {
     /** Writes the response that upgrades the connection to another protocol. */
     void writeSwitch(CharSequence protocol) {
         ChannelHandlerContext context = connection.context();
-        context.writeAndFlush(ByteBufUtil.writeAscii(context.alloc(),
+        context.writeAndFlush(ByteBufUtil.writeAscii(
+                context.alloc(),
                 "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: " + protocol + "\r\n\r\n"));
     }
 

@@ -23,7 +23,8 @@ public final class Routes implements EventLoopHandler {
         exact = Map.copyOf(builder.exact);
         prefixes = builder.prefixes.entrySet().stream()
                 .map(entry -> new Prefix(entry.getKey(), entry.getValue()))
-                .sorted(Comparator.comparingInt((Prefix prefix) -> prefix.start.length()).reversed())
+                .sorted(Comparator.comparingInt((Prefix prefix) -> prefix.start.length())
+                        .reversed())
                 .toList();
         fallback = builder.fallback;
         cleanPaths = builder.cleanPaths;
@@ -34,7 +35,8 @@ public final class Routes implements EventLoopHandler {
         exact = new HashMap<>();
         routes.exact.forEach((path, route) -> exact.put(path, route.guarded(routes.name(path), guard)));
         prefixes = routes.prefixes.stream()
-                .map(prefix -> new Prefix(prefix.start, prefix.route.guarded(routes.name(prefix.start) + "*", guard))).toList();
+                .map(prefix -> new Prefix(prefix.start, prefix.route.guarded(routes.name(prefix.start) + "*", guard)))
+                .toList();
         fallback = routes.fallback.guarded("*", guard);
         cleanPaths = routes.cleanPaths;
         names = routes.names;
@@ -108,7 +110,8 @@ public final class Routes implements EventLoopHandler {
         private final Map<HttpMethod, EventLoopHandler> byMethod = new HashMap<>(4);
         private @Nullable EventLoopHandler any;
 
-        @Nullable EventLoopHandler handler(HttpMethod method) {
+        @Nullable
+        EventLoopHandler handler(HttpMethod method) {
             EventLoopHandler found = byMethod.get(method);
             if (found == null && HttpMethod.HEAD.equals(method)) found = byMethod.get(HttpMethod.GET);
             return found == null ? any : found;
@@ -201,7 +204,8 @@ public final class Routes implements EventLoopHandler {
         }
 
         private static Route route(Map<String, Route> routes, String path) {
-            if (!path.startsWith("/")) throw new IllegalArgumentException("path must start with /, got \"" + path + "\"");
+            if (!path.startsWith("/"))
+                throw new IllegalArgumentException("path must start with /, got \"" + path + "\"");
             return routes.computeIfAbsent(path, _ -> new Route());
         }
     }

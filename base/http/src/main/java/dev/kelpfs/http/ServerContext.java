@@ -33,11 +33,13 @@ final class ServerContext {
     private final Routes routes;
     /** One entry per event loop. Populated at startup and read-only afterwards. */
     private final Map<EventExecutor, EventLoopState> loops = new HashMap<>();
+
     private final List<ScheduledFuture<?>> checks = new ArrayList<>();
 
     private final ConnectionSlots slots;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition connectionClosed = lock.newCondition();
+
     @GuardedBy("lock")
     private int connections;
 
@@ -84,7 +86,8 @@ final class ServerContext {
 
     EventLoopState loopState(EventLoop loop) {
         EventLoopState state = loops.get(loop);
-        if (state == null) throw new IllegalStateException("the connection's event loop belongs to a different runtime");
+        if (state == null)
+            throw new IllegalStateException("the connection's event loop belongs to a different runtime");
         return state;
     }
 
@@ -95,7 +98,9 @@ final class ServerContext {
 
     /** Returns the monotonic time in nanoseconds, or 0 if there is no observer. */
     long nowForObserver() {
-        return options.observer() == ExchangeObserver.NONE ? 0 : runtime.ticker().nanos();
+        return options.observer() == ExchangeObserver.NONE
+                ? 0
+                : runtime.ticker().nanos();
     }
 
     boolean isDraining() {
@@ -108,7 +113,9 @@ final class ServerContext {
      * @return false if the per-address or total connection limit has been reached
      */
     boolean addConnection(Channel channel) {
-        InetAddress from = channel.remoteAddress() instanceof InetSocketAddress peer ? peer.getAddress() : InetAddress.getLoopbackAddress();
+        InetAddress from = channel.remoteAddress() instanceof InetSocketAddress peer
+                ? peer.getAddress()
+                : InetAddress.getLoopbackAddress();
         if (!slots.tryAcquire(from)) return false;
         channel.closeFuture().addListener(closed -> slots.release(from));
         lock.lock();
@@ -135,7 +142,8 @@ final class ServerContext {
         draining = true;
         loops.forEach((loop, state) -> loop.execute(() -> state.connections().forEach(Connection::drain)));
         if (!awaitNoConnections(timeout)) {
-            loops.forEach((loop, state) -> loop.execute(() -> state.connections().forEach(Connection::closeNow)));
+            loops.forEach(
+                    (loop, state) -> loop.execute(() -> state.connections().forEach(Connection::closeNow)));
             awaitNoConnections(Duration.ofSeconds(1));
         }
         checks.forEach(check -> check.cancel(false));

@@ -28,8 +28,10 @@ final class StreamedResponse implements BodySink, Runnable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition windowChanged = lock.newCondition();
+
     @GuardedBy("lock")
     private long inFlightBytes;
+
     @GuardedBy("lock")
     private boolean disconnected;
 
@@ -56,7 +58,8 @@ final class StreamedResponse implements BodySink, Runnable {
         try {
             body.writer().writeTo(this);
             if (body.length() >= 0 && writtenBytes < body.length()) {
-                throw new IOException("the response body declared " + body.length() + " bytes but ended after " + writtenBytes);
+                throw new IOException(
+                        "the response body declared " + body.length() + " bytes but ended after " + writtenBytes);
             }
             begin();
             onLoop(() -> connection.writer().endStream(this));
@@ -207,7 +210,11 @@ final class StreamedResponse implements BodySink, Runnable {
             return;
         }
         if (!(failure instanceof ClientGoneException)) {
-            LOG.warn("{} {}: response truncated because the handler failed", exchange.request().method(), exchange.request().rawPath(), failure);
+            LOG.warn(
+                    "{} {}: response truncated because the handler failed",
+                    exchange.request().method(),
+                    exchange.request().rawPath(),
+                    failure);
         }
         try {
             connection.loop().execute(() -> {

@@ -22,8 +22,8 @@ public final class TlsLayer {
 
     /** Creates the layer for inbound connections. Client certificates are required if the settings verify clients. */
     static TlsLayer ofServer(Tls tls) {
-        X509ExtendedKeyManager identity = tls.identity()
-                .orElseThrow(() -> new IllegalArgumentException("a TLS server requires a certificate"));
+        X509ExtendedKeyManager identity =
+                tls.identity().orElseThrow(() -> new IllegalArgumentException("a TLS server requires a certificate"));
         SslContextBuilder builder = SslContextBuilder.forServer(identity);
         tls.trust().ifPresent(trust -> builder.trustManager(trust).clientAuth(ClientAuth.REQUIRE));
         return new TlsLayer(built(builder, tls));
@@ -44,7 +44,8 @@ public final class TlsLayer {
         try {
             return builder.build();
         } catch (SSLException missing) {
-            throw new IllegalStateException("this Java runtime does not support the configured TLS settings: " + missing.getMessage(), missing);
+            throw new IllegalStateException(
+                    "this Java runtime does not support the configured TLS settings: " + missing.getMessage(), missing);
         }
     }
 

@@ -85,6 +85,7 @@ public final class WhiteList {
 
     private static IllegalArgumentException unreadable(String entry, @Nullable Throwable cause) {
         return new IllegalArgumentException(
-                "white list entries must be addresses (10.0.0.7) or networks (10.0.0.0/8), got \"" + entry + "\"", cause);
+                "white list entries must be addresses (10.0.0.7) or networks (10.0.0.0/8), got \"" + entry + "\"",
+                cause);
     }
 }

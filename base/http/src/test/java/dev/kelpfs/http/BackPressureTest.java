@@ -27,6 +27,7 @@ class BackPressureTest {
     private static final int WINDOW = 64 << 10;
     /** Bytes that the socket buffers on both sides may hold in addition to the windows. */
     private static final long SYSTEM_BUFFERS = 16 << 20;
+
     private static final long BODY = 256L << 20;
 
     @Test
@@ -34,10 +35,12 @@ class BackPressureTest {
         AtomicLong accepted = new AtomicLong();
         CountDownLatch ended = new CountDownLatch(1);
         ByteBuffer piece = ByteBuffer.allocate(50_000);
-        try (TestServer server = start(Routes.builder().fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(BODY, sink -> {
+        try (TestServer server = start(Routes.builder()
+                .fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(BODY, sink -> {
                     try {
                         while (accepted.get() < BODY) {
-                            sink.write(piece.duplicate().limit((int) Math.min(piece.capacity(), BODY - accepted.get())));
+                            sink.write(
+                                    piece.duplicate().limit((int) Math.min(piece.capacity(), BODY - accepted.get())));
                             accepted.addAndGet(Math.min(piece.capacity(), BODY - accepted.get()));
                         }
                     } finally {
@@ -55,7 +58,9 @@ class BackPressureTest {
                 assertThat(awaitStall(accepted)).isLessThan((8 << 20) + SYSTEM_BUFFERS);
                 client.reset();
             }
-            assertThat(ended.await(60, TimeUnit.SECONDS)).as("the writer detects the disconnect").isTrue();
+            assertThat(ended.await(60, TimeUnit.SECONDS))
+                    .as("the writer detects the disconnect")
+                    .isTrue();
             assertThat(accepted.get()).isLessThan(BODY);
         }
     }
@@ -70,10 +75,12 @@ class BackPressureTest {
                 }));
                 RawClient client = RawClient.connect(server.port(), 64 << 10)) {
             int requests = 20_000;
-            Thread sender = Thread.ofVirtual().start(() -> sendQuietly(client, ExchangeTest.get("/").repeat(requests)));
+            Thread sender = Thread.ofVirtual()
+                    .start(() -> sendQuietly(client, ExchangeTest.get("/").repeat(requests)));
             long stopped = awaitStall(responded);
             assertThat(stopped).isPositive().isLessThan(SYSTEM_BUFFERS);
-            for (int i = 0; i < requests; i++) assertThat(client.readResponse().body()).hasSize(body.length);
+            for (int i = 0; i < requests; i++)
+                assertThat(client.readResponse().body()).hasSize(body.length);
             sender.join();
         }
     }
@@ -111,15 +118,15 @@ class BackPressureTest {
         BlockingQueue<String> ends = new LinkedBlockingQueue<>();
         byte[] content = new Seed(8).bytes(1 << 20);
         try (TestServer server = start(Routes.builder().fallback(EventLoopHandler.blocking(r -> {
-                    try {
-                        check(r, content);
-                        ends.add("complete");
-                    } catch (RequestBodyException broken) {
-                        ends.add("broken");
-                        throw broken;
-                    }
-                    return Response.of(200);
-                })))) {
+            try {
+                check(r, content);
+                ends.add("complete");
+            } catch (RequestBodyException broken) {
+                ends.add("broken");
+                throw broken;
+            }
+            return Response.of(200);
+        })))) {
             try (RawClient client = server.connect()) {
                 client.send("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 3000000\r\n\r\n");
                 client.send(content);
@@ -149,10 +156,10 @@ class BackPressureTest {
         CountDownLatch started = new CountDownLatch(clients);
         CountDownLatch go = new CountDownLatch(1);
         try (TestServer server = start(Routes.builder().fallback(EventLoopHandler.blocking(r -> {
-                    started.countDown();
-                    go.await();
-                    return Response.of(200);
-                })))) {
+            started.countDown();
+            go.await();
+            return Response.of(200);
+        })))) {
             AtomicLong sent = new AtomicLong();
             List<RawClient> all = new ArrayList<>();
             for (int i = 0; i < clients; i++) {
@@ -188,18 +195,23 @@ class BackPressureTest {
         CountDownLatch go = new CountDownLatch(1);
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
         try (ExecutorService pool = Executors.newSingleThreadExecutor();
-                TestServer server = start(Routes.builder().fallback(x -> x.collect(100, body -> x.offload(pool, () -> {
-                    seen.add("begun");
-                    go.await();
-                    seen.add(body.toString(StandardCharsets.US_ASCII) + " " + body.refCnt());
-                    return Response.of(200);
-                }))), new ExchangeObserver() {
-                    @Override
-                    public void completed(Request request, int status, long nanos) {
-                        seen.add("status " + status);
-                        go.countDown();
-                    }
-                })) {
+                TestServer server = start(
+                        Routes.builder()
+                                .fallback(x -> x.collect(
+                                        100,
+                                        body -> x.offload(pool, () -> {
+                                            seen.add("begun");
+                                            go.await();
+                                            seen.add(body.toString(StandardCharsets.US_ASCII) + " " + body.refCnt());
+                                            return Response.of(200);
+                                        }))),
+                        new ExchangeObserver() {
+                            @Override
+                            public void completed(Request request, int status, long nanos) {
+                                seen.add("status " + status);
+                                go.countDown();
+                            }
+                        })) {
             try (RawClient client = server.connect()) {
                 client.send(ExchangeTest.post("/", "content"));
                 assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo("begun");
@@ -215,7 +227,8 @@ class BackPressureTest {
     }
 
     private static TestServer start(Routes.Builder routes) throws IOException {
-        return TestServer.start(routes, options -> options.withLimits(HttpLimits.defaults().withWindows(WINDOW, WINDOW)));
+        return TestServer.start(
+                routes, options -> options.withLimits(HttpLimits.defaults().withWindows(WINDOW, WINDOW)));
     }
 
     /**
@@ -233,7 +246,8 @@ class BackPressureTest {
                 int count = Math.min(buffer.remaining(), content.length - at);
                 byte[] read = new byte[count];
                 buffer.get(read);
-                if (!Arrays.equals(read, 0, count, content, at, at + count)) throw new AssertionError("wrong bytes at " + total);
+                if (!Arrays.equals(read, 0, count, content, at, at + count))
+                    throw new AssertionError("wrong bytes at " + total);
                 total += count;
             }
             buffer.clear();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class BodyQueueTest {
     private final AtomicInteger resumes = new AtomicInteger();
-    private final BodyQueue queue = new BodyQueue(100, () -> { }, resumes::incrementAndGet);
+    private final BodyQueue queue = new BodyQueue(100, () -> {}, resumes::incrementAndGet);
 
     private boolean offer(int bytes) {
         return queue.offer(Unpooled.wrappedBuffer(new byte[bytes]));

@@ -38,7 +38,8 @@ class ClientIdleTimerTest {
     @Test
     void headTimeoutIsPerRequest() {
         for (int request = 0; request < 10; request++) {
-            assertThat(check(request * 15, Waiting.REST_OF_HEAD, request, request)).isEqualTo(Verdict.WAIT);
+            assertThat(check(request * 15, Waiting.REST_OF_HEAD, request, request))
+                    .isEqualTo(Verdict.WAIT);
         }
     }
 
@@ -78,9 +79,12 @@ class ClientIdleTimerTest {
     @Test
     void closesClientThatDoesNotRead() {
         assertThat(idleTimer.check(new Snapshot(Waiting.HANDLER, 1, 0, 77), 0)).isEqualTo(Verdict.WAIT);
-        assertThat(idleTimer.check(new Snapshot(Waiting.HANDLER, 1, 0, 78), nanos(30))).isEqualTo(Verdict.WAIT);
-        assertThat(idleTimer.check(new Snapshot(Waiting.HANDLER, 1, 0, 78), nanos(60))).isEqualTo(Verdict.WAIT);
-        assertThat(idleTimer.check(new Snapshot(Waiting.HANDLER, 1, 0, 78), nanos(61))).isEqualTo(Verdict.CLOSE);
+        assertThat(idleTimer.check(new Snapshot(Waiting.HANDLER, 1, 0, 78), nanos(30)))
+                .isEqualTo(Verdict.WAIT);
+        assertThat(idleTimer.check(new Snapshot(Waiting.HANDLER, 1, 0, 78), nanos(60)))
+                .isEqualTo(Verdict.WAIT);
+        assertThat(idleTimer.check(new Snapshot(Waiting.HANDLER, 1, 0, 78), nanos(61)))
+                .isEqualTo(Verdict.CLOSE);
     }
 
     @Test

@@ -29,46 +29,80 @@ class ExchangeTest {
         pool = Executors.newSingleThreadExecutor();
         Routes.Builder routes = Routes.builder()
                 .get("/hello", x -> x.respond(Response.text(200, "hello")))
-                .any("/echo", x -> x.collect(100_000, body -> x.respond(Response.of(200).body(body.retain()))))
-                .any("/late", x -> x.collect(100, body -> x.offload(pool, () -> Response.of(200).body(body.retainedSlice()))))
-                .any("/later", x -> x.collect(100, body -> {
-                    Thread first = Thread.currentThread();
-                    x.later(() ->
-                            x.respond(Response.of(200).body(Thread.currentThread() == first ? body.retain() : Unpooled.EMPTY_BUFFER)));
-                }))
-                .any("/later-bug", x -> x.later(() -> {
-                    throw new HttpException(418, "short and stout");
-                }))
-                .any("/thread", EventLoopHandler.blocking(r -> Response.text(200, Thread.currentThread().isVirtual() + " " + readAll(r))))
+                .any(
+                        "/echo",
+                        x -> x.collect(
+                                100_000, body -> x.respond(Response.of(200).body(body.retain()))))
+                .any(
+                        "/late",
+                        x -> x.collect(
+                                100,
+                                body -> x.offload(pool, () -> Response.of(200).body(body.retainedSlice()))))
+                .any(
+                        "/later",
+                        x -> x.collect(100, body -> {
+                            Thread first = Thread.currentThread();
+                            x.later(() -> x.respond(Response.of(200)
+                                    .body(Thread.currentThread() == first ? body.retain() : Unpooled.EMPTY_BUFFER)));
+                        }))
+                .any(
+                        "/later-bug",
+                        x -> x.later(() -> {
+                            throw new HttpException(418, "short and stout");
+                        }))
+                .any(
+                        "/thread",
+                        EventLoopHandler.blocking(
+                                r -> Response.text(200, Thread.currentThread().isVirtual() + " " + readAll(r))))
                 .any("/head", x -> x.respond(Response.of(200).headLength(1234)))
                 .any("/empty", x -> x.respond(Response.of(204)))
-                .any("/big-header", x -> x.respond(Response.of(200).header("Big", "b".repeat(70_000)).body("after")))
-                .any("/no-stream", EventLoopHandler.blocking(r -> Response.of(204).stream(sink -> sink.write(bytes("never")))))
+                .any(
+                        "/big-header",
+                        x -> x.respond(Response.of(200)
+                                .header("Big", "b".repeat(70_000))
+                                .body("after")))
+                .any(
+                        "/no-stream",
+                        EventLoopHandler.blocking(r -> Response.of(204).stream(sink -> sink.write(bytes("never")))))
                 .any("/same", x -> x.respond(Response.of(304).header("ETag", "\"1\"")))
-                .any("/chunks", EventLoopHandler.blocking(r -> Response.of(200).stream(sink -> {
-                    sink.write(bytes("one "));
-                    sink.write(bytes("two"));
-                })))
+                .any(
+                        "/chunks",
+                        EventLoopHandler.blocking(r -> Response.of(200).stream(sink -> {
+                            sink.write(bytes("one "));
+                            sink.write(bytes("two"));
+                        })))
                 .any("/known", x -> x.respond(Response.of(200).stream(6, sink -> sink.write(bytes("sixsix")))))
-                .any("/nothing", EventLoopHandler.blocking(r -> Response.of(200).stream(sink -> { })))
-                .any("/short", EventLoopHandler.blocking(r -> Response.of(200).stream(6, sink -> sink.write(bytes("six")))))
-                .any("/long", EventLoopHandler.blocking(r -> Response.of(200).stream(2, sink -> sink.write(bytes("six")))))
-                .any("/late-failure", EventLoopHandler.blocking(r -> Response.of(200).stream(sink -> {
-                    sink.write(bytes("one "));
-                    throw new IOException("the disk broke");
-                })))
-                .any("/early-failure", x -> x.respond(Response.of(200).stream(sink -> {
-                    throw new IOException("the disk broke");
-                })))
+                .any("/nothing", EventLoopHandler.blocking(r -> Response.of(200).stream(sink -> {})))
+                .any(
+                        "/short",
+                        EventLoopHandler.blocking(r -> Response.of(200).stream(6, sink -> sink.write(bytes("six")))))
+                .any(
+                        "/long",
+                        EventLoopHandler.blocking(r -> Response.of(200).stream(2, sink -> sink.write(bytes("six")))))
+                .any(
+                        "/late-failure",
+                        EventLoopHandler.blocking(r -> Response.of(200).stream(sink -> {
+                            sink.write(bytes("one "));
+                            throw new IOException("the disk broke");
+                        })))
+                .any(
+                        "/early-failure",
+                        x -> x.respond(Response.of(200).stream(sink -> {
+                            throw new IOException("the disk broke");
+                        })))
                 .any("/teapot", x -> {
                     throw new HttpException(418, "short and stout");
                 })
                 .any("/bug", EventLoopHandler.blocking(r -> {
                     throw new IllegalStateException("secret");
                 }))
-                .any("/busy", x -> x.offload(work -> {
-                    throw new RejectedExecutionException("full");
-                }, () -> Response.of(200)))
+                .any(
+                        "/busy",
+                        x -> x.offload(
+                                work -> {
+                                    throw new RejectedExecutionException("full");
+                                },
+                                () -> Response.of(200)))
                 .any("/twice", x -> {
                     x.respond(Response.text(200, "once"));
                     try {
@@ -78,20 +112,31 @@ class ExchangeTest {
                     }
                 })
                 .any("/unread", x -> x.respond(Response.text(200, "did not look")))
-                .any("/inject", x -> x.respond(Response.of(200).header("A", "b\r\nInjected: yes\u0000").header("B", "ä\u0141")))
-                .get("/target", x -> x.respond(Response.text(200, x.request().path() + " " + x.request().rawQuery())))
-                .fallback(x -> x.respond(Response.text(200, x.request().path() + " " + x.request().parameter("q").orElse("-"))));
-        server = TestServer.start(routes, options -> options.withErrors(ErrorResponses.json()).withObserver(new ExchangeObserver() {
-            @Override
-            public void responding(Request request, Response response) {
-                response.header("Server", "test");
-            }
+                .any(
+                        "/inject",
+                        x -> x.respond(Response.of(200)
+                                .header("A", "b\r\nInjected: yes\u0000")
+                                .header("B", "ä\u0141")))
+                .get(
+                        "/target",
+                        x -> x.respond(Response.text(
+                                200, x.request().path() + " " + x.request().rawQuery())))
+                .fallback(x -> x.respond(Response.text(
+                        200,
+                        x.request().path() + " " + x.request().parameter("q").orElse("-"))));
+        server = TestServer.start(
+                routes,
+                options -> options.withErrors(ErrorResponses.json()).withObserver(new ExchangeObserver() {
+                    @Override
+                    public void responding(Request request, Response response) {
+                        response.header("Server", "test");
+                    }
 
-            @Override
-            public void completed(Request request, int status, long nanos) {
-                SEEN.add(request.method() + " " + request.rawPath() + " " + status);
-            }
-        }));
+                    @Override
+                    public void completed(Request request, int status, long nanos) {
+                        SEEN.add(request.method() + " " + request.rawPath() + " " + status);
+                    }
+                }));
     }
 
     @AfterAll
@@ -109,7 +154,8 @@ class ExchangeTest {
     void smallResponseHasStandardHeaders() throws Exception {
         RawClient.RawResponse response = server.send(get("/hello"));
         assertThat(response.text()).isEqualTo("hello");
-        assertThat(response.headers()).contains("Content-Type: text/plain; charset=utf-8", "Content-Length: 5", "Server: test");
+        assertThat(response.headers())
+                .contains("Content-Type: text/plain; charset=utf-8", "Content-Length: 5", "Server: test");
         assertThat(HttpDates.parse(response.header("Date"))).isPresent();
         assertThat(response.header("Connection")).isEmpty();
         // A response that an earlier test aborted may be reported as completed only now.
@@ -122,7 +168,9 @@ class ExchangeTest {
         assertThat(server.send(post("/echo", "a".repeat(99_000))).text()).isEqualTo("a".repeat(99_000));
         assertThat(server.send(post("/echo", "")).text()).isEmpty();
         assertThat(server.send(get("/echo")).text()).isEmpty();
-        assertThat(server.send(chunked("/echo", "3\r\nabc\r\n2;x=y\r\nde\r\n0\r\nTrailer: t\r\n\r\n")).text()).isEqualTo("abcde");
+        assertThat(server.send(chunked("/echo", "3\r\nabc\r\n2;x=y\r\nde\r\n0\r\nTrailer: t\r\n\r\n"))
+                        .text())
+                .isEqualTo("abcde");
     }
 
     @Test
@@ -139,7 +187,8 @@ class ExchangeTest {
 
     @Test
     void rejectsOversizedContentLengthImmediately() throws Exception {
-        RawClient.RawResponse response = server.send("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 100001\r\n\r\n");
+        RawClient.RawResponse response =
+                server.send("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 100001\r\n\r\n");
         assertThat(response.status()).isEqualTo(413);
         assertThat(response.text()).startsWith("{\"error\":\"request body of 100001 bytes");
     }
@@ -258,7 +307,8 @@ class ExchangeTest {
     @Test
     void unreadBodiesAreDrainedOrTheConnectionIsClosed() throws Exception {
         try (RawClient client = server.connect()) {
-            client.send(post("/unread", "a".repeat(50_000)) + chunked("/unread", "3\r\nabc\r\n0\r\n\r\n") + get("/hello"));
+            client.send(
+                    post("/unread", "a".repeat(50_000)) + chunked("/unread", "3\r\nabc\r\n0\r\n\r\n") + get("/hello"));
             assertThat(client.readResponse().text()).isEqualTo("did not look");
             assertThat(client.readResponse().text()).isEqualTo("did not look");
             assertThat(client.readResponse().text()).isEqualTo("hello");
@@ -314,7 +364,8 @@ class ExchangeTest {
         assertThat(response.header("Injected")).isEmpty();
         assertThatThrownBy(() -> Response.of(200).header("A\r\nB", "c")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Response.of(200).header("", "c")).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> Response.of(200).header("content-length", "5")).hasMessageContaining("reserved for the server");
+        assertThatThrownBy(() -> Response.of(200).header("content-length", "5"))
+                .hasMessageContaining("reserved for the server");
     }
 
     @Test
@@ -347,7 +398,11 @@ class ExchangeTest {
     @Test
     void unsentResponseCanBeReleased() {
         ByteBuf bytes = Unpooled.buffer(8);
-        Response response = Response.of(200).header("a", "1").header("A", "2").addHeader("a", "3").body(bytes);
+        Response response = Response.of(200)
+                .header("a", "1")
+                .header("A", "2")
+                .addHeader("a", "3")
+                .body(bytes);
         assertThat(response.header("a")).contains("2");
         response.header("a", "4").removeHeader("b").release();
         assertThat(bytes.refCnt()).isZero();
@@ -371,7 +426,7 @@ class ExchangeTest {
 
     private static String readAll(Request request) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(1 << 20);
-        while (request.body().read(buffer) != BodyReader.END) { }
+        while (request.body().read(buffer) != BodyReader.END) {}
         return new String(buffer.array(), 0, buffer.position(), StandardCharsets.ISO_8859_1);
     }
 }

@@ -57,8 +57,10 @@ class FileBytesTest {
 
     private Routes.Builder routes() {
         return Routes.builder()
-                .get("/chunked", EventLoopHandler.blocking(r -> Response.of(200).stream(sink ->
-                        sink.write(ByteBuffer.wrap(sink.acceptsFiles() ? "yes".getBytes() : "no".getBytes())))))
+                .get(
+                        "/chunked",
+                        EventLoopHandler.blocking(r -> Response.of(200).stream(sink ->
+                                sink.write(ByteBuffer.wrap(sink.acceptsFiles() ? "yes".getBytes() : "no".getBytes())))))
                 .fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(CONTENT.length, sink -> {
                     assertThat(sink.acceptsFiles()).isTrue();
                     for (int at = 0; at < CONTENT.length; at += PART) {
@@ -70,13 +72,16 @@ class FileBytesTest {
     @Test
     void sendsAndReleasesAllParts() throws Exception {
         assumeTrue(Epoll.isAvailable(), "sendfile needs Netty's epoll");
-        try (TestServer server = TestServer.start(routes()); RawClient client = server.connect()) {
+        try (TestServer server = TestServer.start(routes());
+                RawClient client = server.connect()) {
             for (int i = 0; i < 3; i++) {
                 client.send(ExchangeTest.get("/"));
                 assertThat(Arrays.equals(client.readResponse().body(), CONTENT)).isTrue();
             }
             client.send(ExchangeTest.get("/chunked"));
-            assertThat(client.readResponse().text()).as("not for chunked responses").isEqualTo("no");
+            assertThat(client.readResponse().text())
+                    .as("not for chunked responses")
+                    .isEqualTo("no");
         }
         Await.until("all parts are released", LIMIT, () -> created.get() == 15 && released.get() == 15);
     }
@@ -96,8 +101,10 @@ class FileBytesTest {
 
     @Test
     void nioSocketsDoNotAcceptFiles() throws Exception {
-        Routes.Builder routes = Routes.builder().fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(1, sink ->
-                sink.write(ByteBuffer.wrap(new byte[] {(byte) (sink.acceptsFiles() ? 'y' : 'n')})))));
+        Routes.Builder routes = Routes.builder()
+                .fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(
+                        1,
+                        sink -> sink.write(ByteBuffer.wrap(new byte[] {(byte) (sink.acceptsFiles() ? 'y' : 'n')})))));
         try (TestServer server = TestServer.onNio(routes)) {
             assertThat(server.send(ExchangeTest.get("/")).text()).isEqualTo("n");
         }

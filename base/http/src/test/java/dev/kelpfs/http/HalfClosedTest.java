@@ -25,7 +25,8 @@ class HalfClosedTest {
     @ValueSource(booleans = {false, true})
     void receivesDelayedResponse(boolean nio) throws Exception {
         CompletableFuture<Exchange> slow = new CompletableFuture<>();
-        try (TestServer server = start(nio, Routes.builder().fallback(slow::complete)); RawClient client = server.connect()) {
+        try (TestServer server = start(nio, Routes.builder().fallback(slow::complete));
+                RawClient client = server.connect()) {
             client.send(ExchangeTest.get("/"));
             client.finishSending();
             Exchange exchange = slow.get(60, TimeUnit.SECONDS);
@@ -43,10 +44,12 @@ class HalfClosedTest {
     @ParameterizedTest(name = "nio {0}")
     @ValueSource(booleans = {false, true})
     void receivesCompleteLargeResponse(boolean nio) throws Exception {
-        EventLoopHandler large = EventLoopHandler.blocking(request -> Response.of(200).stream((long) PIECE_BYTES * PIECES, sink -> {
-            for (int i = 0; i < PIECES; i++) sink.write(ByteBuffer.allocate(PIECE_BYTES));
-        }));
-        try (TestServer server = start(nio, Routes.builder().fallback(large)); RawClient client = server.connect()) {
+        EventLoopHandler large =
+                EventLoopHandler.blocking(request -> Response.of(200).stream((long) PIECE_BYTES * PIECES, sink -> {
+                    for (int i = 0; i < PIECES; i++) sink.write(ByteBuffer.allocate(PIECE_BYTES));
+                }));
+        try (TestServer server = start(nio, Routes.builder().fallback(large));
+                RawClient client = server.connect()) {
             client.send(ExchangeTest.get("/"));
             client.finishSending();
             assertThat(client.readResponse().body()).hasSize(PIECE_BYTES * PIECES);
@@ -59,7 +62,8 @@ class HalfClosedTest {
     void isDistinguishedFromDisconnect(boolean nio) throws Exception {
         BlockingQueue<Exchange> slow = new LinkedBlockingQueue<>();
         try (TestServer server = start(nio, Routes.builder().fallback(slow::add));
-                RawClient waiting = server.connect(); RawClient leaving = server.connect()) {
+                RawClient waiting = server.connect();
+                RawClient leaving = server.connect()) {
             waiting.send(ExchangeTest.get("/"));
             waiting.finishSending();
             Exchange halfClosed = slow.take();
@@ -67,7 +71,10 @@ class HalfClosedTest {
             Exchange disconnected = slow.take();
             assertThat(disconnected.request().isAbandoned()).isFalse();
             leaving.reset();
-            Await.until("the disconnect is detected", Duration.ofSeconds(60), () -> disconnected.request().isAbandoned());
+            Await.until(
+                    "the disconnect is detected",
+                    Duration.ofSeconds(60),
+                    () -> disconnected.request().isAbandoned());
             assertThat(halfClosed.request().isAbandoned()).isFalse();
             disconnected.respond(Response.of(204));
             halfClosed.respond(Response.of(204));

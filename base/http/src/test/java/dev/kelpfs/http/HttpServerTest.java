@@ -27,8 +27,9 @@ class HttpServerTest {
         List<InetSocketAddress> addresses = ListenAddresses.of("localhost", 0);
         try (HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
                 HttpServer server = HttpServer.start(runtime, HttpServerOptions.on(addresses), HELLO.build())) {
-            assertThat(server.addresses()).isNotEmpty().allSatisfy(address ->
-                    assertThat(address.getPort()).isEqualTo(server.port()));
+            assertThat(server.addresses())
+                    .isNotEmpty()
+                    .allSatisfy(address -> assertThat(address.getPort()).isEqualTo(server.port()));
             for (InetSocketAddress address : server.addresses()) {
                 try (var socket = new Socket(address.getAddress(), address.getPort())) {
                     assertThat(socket.isConnected()).isTrue();
@@ -59,13 +60,16 @@ class HttpServerTest {
                 HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system())) {
             HttpServerOptions options = HttpServerOptions.on(List.of(TestServer.loopback(0)));
             InetSocketAddress taken = TestServer.loopback(first.port());
-            try (HttpServer server = HttpServer.start(runtime, options.withAdditionalAddresses(List.of(taken)), HELLO.build())) {
+            try (HttpServer server =
+                    HttpServer.start(runtime, options.withAdditionalAddresses(List.of(taken)), HELLO.build())) {
                 assertThat(server.addresses()).hasSize(1);
             }
             InetSocketAddress free = new InetSocketAddress("127.0.0.2", 0);
-            try (HttpServer server = HttpServer.start(runtime, options.withAdditionalAddresses(List.of(free)), HELLO.build())) {
-                assertThat(server.addresses()).hasSize(2).allSatisfy(address ->
-                        assertThat(address.getPort()).isEqualTo(server.port()));
+            try (HttpServer server =
+                    HttpServer.start(runtime, options.withAdditionalAddresses(List.of(free)), HELLO.build())) {
+                assertThat(server.addresses())
+                        .hasSize(2)
+                        .allSatisfy(address -> assertThat(address.getPort()).isEqualTo(server.port()));
             }
         }
     }
@@ -75,8 +79,10 @@ class HttpServerTest {
         InetSocketAddress foreign = new InetSocketAddress("203.0.113.7", 80);
         assertThat(ListenAddresses.additionalLoopback(List.of(foreign)))
                 .containsExactly(new InetSocketAddress(InetAddress.getLoopbackAddress(), 80));
-        assertThat(ListenAddresses.additionalLoopback(List.of(foreign, TestServer.loopback(80)))).isEmpty();
-        assertThat(ListenAddresses.additionalLoopback(List.of(new InetSocketAddress(80)))).isEmpty();
+        assertThat(ListenAddresses.additionalLoopback(List.of(foreign, TestServer.loopback(80))))
+                .isEmpty();
+        assertThat(ListenAddresses.additionalLoopback(List.of(new InetSocketAddress(80))))
+                .isEmpty();
     }
 
     @Test
@@ -100,16 +106,18 @@ class HttpServerTest {
 
     @Test
     void literalAddressesNeedNoResolving() throws Exception {
-        assertThat(ListenAddresses.of("[::1]", 7)).containsExactly(new InetSocketAddress(InetAddress.getByName("::1"), 7));
+        assertThat(ListenAddresses.of("[::1]", 7))
+                .containsExactly(new InetSocketAddress(InetAddress.getByName("::1"), 7));
         assertThat(ListenAddresses.of("", 7)).containsExactly(new InetSocketAddress(7));
     }
 
     @Test
     void rejectsExcessConnections() throws Exception {
-        try (TestServer server =
-                TestServer.start(HELLO, options -> options.withLimits(HttpLimits.defaults().withMaxConnections(2)))) {
+        try (TestServer server = TestServer.start(
+                HELLO, options -> options.withLimits(HttpLimits.defaults().withMaxConnections(2)))) {
             RawClient first = server.connect();
-            try (first; RawClient second = server.connect()) {
+            try (first;
+                    RawClient second = server.connect()) {
                 for (RawClient client : List.of(first, second)) {
                     client.send(ExchangeTest.get("/"));
                     assertThat(client.readResponse().status()).isEqualTo(200);
@@ -120,8 +128,10 @@ class HttpServerTest {
                     assertThat(third.isClosedByServer()).isTrue();
                 }
             }
-            Await.until("a connection slot is free again", Duration.ofSeconds(60), () ->
-                    server.send(ExchangeTest.get("/")).status() == 200);
+            Await.until(
+                    "a connection slot is free again",
+                    Duration.ofSeconds(60),
+                    () -> server.send(ExchangeTest.get("/")).status() == 200);
         }
     }
 
@@ -131,7 +141,9 @@ class HttpServerTest {
         TestServer server = TestServer.start(
                 Routes.builder().get("/slow", running::complete).fallback(x -> x.respond(Response.text(200, "hello"))),
                 options -> options.withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofSeconds(30))));
-        try (server; RawClient idle = server.connect(); RawClient busy = server.connect()) {
+        try (server;
+                RawClient idle = server.connect();
+                RawClient busy = server.connect()) {
             idle.send(ExchangeTest.get("/"));
             assertThat(idle.readResponse().status()).isEqualTo(200);
             busy.send(ExchangeTest.get("/slow"));
@@ -154,7 +166,8 @@ class HttpServerTest {
         TestServer server = TestServer.start(
                 Routes.builder().fallback(running::complete),
                 options -> options.withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofMillis(50))));
-        try (server; RawClient client = server.connect()) {
+        try (server;
+                RawClient client = server.connect()) {
             client.send(ExchangeTest.get("/"));
             Exchange exchange = running.get(60, TimeUnit.SECONDS);
             server.server().close();

@@ -24,7 +24,7 @@ class IncomingBodyTest {
         ends.forEach((how, end) -> {
             body.begin(LENGTH);
             assertThat(collecting.isExceeded()).as("length declared only").isFalse();
-            body.collect(LENGTH, all -> { });
+            body.collect(LENGTH, all -> {});
             assertThat(collecting.isExceeded()).as("before: " + how).isTrue();
             body.accept(Unpooled.wrappedBuffer(new byte[10]), UnpooledByteBufAllocator.DEFAULT, Long.MAX_VALUE, 0);
             end.accept(body);
@@ -38,7 +38,7 @@ class IncomingBodyTest {
         BufferBudget nothing = new BufferBudget(0);
         IncomingBody small = new IncomingBody(nothing);
         small.begin(4096);
-        small.collect(4096, all -> { });
+        small.collect(4096, all -> {});
         assertThat(nothing.isExceeded()).isFalse();
         assertThat(IncomingBody.counts(4096)).isFalse();
         assertThat(IncomingBody.counts(4097)).isTrue();

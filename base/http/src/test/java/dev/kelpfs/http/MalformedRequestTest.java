@@ -21,11 +21,17 @@ class MalformedRequestTest {
     @BeforeAll
     static void start() throws Exception {
         server = TestServer.start(
-                Routes.builder().fallback(x -> x.collect(1000, body -> x.respond(Response.text(200, "took " + body.readableBytes())))),
+                Routes.builder()
+                        .fallback(x ->
+                                x.collect(1000, body -> x.respond(Response.text(200, "took " + body.readableBytes())))),
                 options -> options.withLimits(HttpLimits.defaults()
-                        .withMaxUriBytes(2000).withMaxHeaders(4000, 40).withMaxBodyBytes(5000))
+                                .withMaxUriBytes(2000)
+                                .withMaxHeaders(4000, 40)
+                                .withMaxBodyBytes(5000))
                         // Some clients are still sending when they are rejected, and may be slow.
-                        .withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofMillis(200)).withLinger(Duration.ofSeconds(30))));
+                        .withTimeouts(HttpTimeouts.defaults()
+                                .withDrain(Duration.ofMillis(200))
+                                .withLinger(Duration.ofSeconds(30))));
     }
 
     @AfterAll
@@ -47,22 +53,40 @@ class MalformedRequestTest {
                 bad(400, "signed length", "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: +5\r\n\r\nabcde"),
                 bad(400, "non-numeric length", "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 5x\r\n\r\nabcde"),
                 bad(400, "length list", "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 5, 6\r\n\r\nabcdef"),
-                bad(400, "length beyond 63 bits",
+                bad(
+                        400,
+                        "length beyond 63 bits",
                         "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 99999999999999999999\r\n\r\n"),
-                bad(400, "two lengths", "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\nContent-Length: 6\r\n\r\nabcdef"),
-                bad(400, "length and chunks",
+                bad(
+                        400,
+                        "two lengths",
+                        "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\nContent-Length: 6\r\n\r\nabcdef"),
+                bad(
+                        400,
+                        "length and chunks",
                         "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n"),
-                bad(400, "chunks and length",
+                bad(
+                        400,
+                        "chunks and length",
                         "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\nContent-Length: 5\r\n\r\n0\r\n\r\n"),
                 bad(400, "unknown coding", "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: gzip\r\n\r\n"),
-                bad(400, "coding after chunked", "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked, gzip\r\n\r\n"),
-                bad(400, "chunked twice",
+                bad(
+                        400,
+                        "coding after chunked",
+                        "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked, gzip\r\n\r\n"),
+                bad(
+                        400,
+                        "chunked twice",
                         "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n"
                                 + "Transfer-Encoding: chunked\r\n\r\n0\r\n\r\n"),
                 bad(400, "chunked in 1.0", "POST / HTTP/1.0\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n"),
-                bad(400, "non-numeric chunk size",
+                bad(
+                        400,
+                        "non-numeric chunk size",
                         "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nxyz\r\nabc\r\n0\r\n\r\n"),
-                bad(400, "negative chunk size",
+                bad(
+                        400,
+                        "negative chunk size",
                         "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n-3\r\nabc\r\n0\r\n\r\n"),
                 bad(400, "bare LF", "GET / HTTP/1.1\nHost: x\n\n"),
                 bad(400, "bare LF after a header", "GET / HTTP/1.1\r\nHost: x\nA: b\r\n\r\n"),
@@ -86,9 +110,11 @@ class MalformedRequestTest {
                 bad(431, "long header", "GET / HTTP/1.1\r\nHost: x\r\nA: " + "a".repeat(5000) + "\r\n\r\n"),
                 bad(431, "many headers", "GET / HTTP/1.1\r\nHost: x\r\n" + "A: b\r\n".repeat(50) + "\r\n"),
                 bad(413, "large body", "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 5000000\r\n\r\n"),
-                bad(413, "body too large for the handler",
-                        "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n400\r\n"
-                                + "a".repeat(1024) + "\r\n0\r\n\r\n"));
+                bad(
+                        413,
+                        "body too large for the handler",
+                        "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n400\r\n" + "a".repeat(1024)
+                                + "\r\n0\r\n\r\n"));
     }
 
     @ParameterizedTest(name = "{1}: {0}")

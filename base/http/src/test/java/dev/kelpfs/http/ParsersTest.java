@@ -22,8 +22,12 @@ class ParsersTest {
         Instant time = Instant.parse("1994-11-06T08:49:37Z");
         assertThat(HttpDates.format(time)).isEqualTo("Sun, 06 Nov 1994 08:49:37 GMT");
         assertThat(HttpDates.parse("Sun, 06 Nov 1994 08:49:37 GMT")).contains(time);
-        assertThat(HttpDates.parse("Mon, 06 Nov 1994 08:49:37 GMT")).as("wrong weekday").contains(time);
-        for (LocalDateTime day = LocalDateTime.of(1999, 12, 30, 23, 59, 59); day.getYear() < 2002; day = day.plusHours(19)) {
+        assertThat(HttpDates.parse("Mon, 06 Nov 1994 08:49:37 GMT"))
+                .as("wrong weekday")
+                .contains(time);
+        for (LocalDateTime day = LocalDateTime.of(1999, 12, 30, 23, 59, 59);
+                day.getYear() < 2002;
+                day = day.plusHours(19)) {
             Instant each = day.toInstant(ZoneOffset.UTC);
             assertThat(HttpDates.parse(HttpDates.format(each))).contains(each);
         }
@@ -31,10 +35,20 @@ class ParsersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "Sun, 06 Nov 1994 08:49:37 UTC", "Sun, 06 Nov 1994 08:49:37", "Sunday, 06-Nov-94 08:49:37 GMT",
-        "Sun Nov  6 08:49:37 1994", "Xxx, 06 Nov 1994 08:49:37 GMT", "Sun, 06 Xxx 1994 08:49:37 GMT",
-        "Sun, 31 Feb 1994 08:49:37 GMT",
-        "Sun, 06 Nov 1994 24:49:37 GMT", "Sun, 06 Nov 1994 08:4a:37 GMT", "sun, 06 nov 1994 08:49:37 gmt"})
+    @ValueSource(
+            strings = {
+                "",
+                "Sun, 06 Nov 1994 08:49:37 UTC",
+                "Sun, 06 Nov 1994 08:49:37",
+                "Sunday, 06-Nov-94 08:49:37 GMT",
+                "Sun Nov  6 08:49:37 1994",
+                "Xxx, 06 Nov 1994 08:49:37 GMT",
+                "Sun, 06 Xxx 1994 08:49:37 GMT",
+                "Sun, 31 Feb 1994 08:49:37 GMT",
+                "Sun, 06 Nov 1994 24:49:37 GMT",
+                "Sun, 06 Nov 1994 08:4a:37 GMT",
+                "sun, 06 nov 1994 08:49:37 gmt"
+            })
     void ignoresOtherDateFormats(String text) {
         assertThat(HttpDates.parse(text)).isEmpty();
     }
@@ -64,11 +78,24 @@ class ParsersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/,/,true", "/a/b,/a/b,true", "/a/b/,/a/b/,true", "//,/,false", "/a//b,/a/b,false", "/a/./b,/a/b,false",
+    @CsvSource({
+        "/,/,true",
+        "/a/b,/a/b,true",
+        "/a/b/,/a/b/,true",
+        "//,/,false",
+        "/a//b,/a/b,false",
+        "/a/./b,/a/b,false",
         "/a/../b,/b,false",
-        "/../..,/,false", "/a/.,/a,false", "/a/..,/,false", "/a/../,/,false", "/...,/...,true", "/a/.b,/a/.b,true",
+        "/../..,/,false",
+        "/a/.,/a,false",
+        "/a/..,/,false",
+        "/a/../,/,false",
+        "/...,/...,true",
+        "/a/.b,/a/.b,true",
         "/a/..b/,/a/..b/,true",
-        "/./,/,false", "*,/*,true"})
+        "/./,/,false",
+        "*,/*,true"
+    })
     void normalizesPaths(String path, String clean, boolean isClean) {
         assertThat(PathNormalizer.clean(path)).isEqualTo(clean);
         assertThat(PathNormalizer.isClean(path)).isEqualTo(isClean);
@@ -97,6 +124,9 @@ class ParsersTest {
             seen.add(id);
         }
         assertThat(seen).hasSizeGreaterThan(9_990);
-        assertThat(new RequestIds(InstantSource.fixed(now), new SplittableRandom(2)).next().toString()).isNotIn(seen);
+        assertThat(new RequestIds(InstantSource.fixed(now), new SplittableRandom(2))
+                        .next()
+                        .toString())
+                .isNotIn(seen);
     }
 }

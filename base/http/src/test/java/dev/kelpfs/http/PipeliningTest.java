@@ -29,16 +29,31 @@ class PipeliningTest {
         AtomicInteger running = new AtomicInteger();
         AtomicInteger maxConcurrency = new AtomicInteger();
         try (ExecutorService pool = Executors.newFixedThreadPool(4);
-                TestServer server = start(nio, Routes.builder()
-                        .any("/loop", x -> x.respond(Response.text(200, x.request().rawQuery())))
-                        .any("/collect", x -> x.collect(10_000, body -> x.respond(Response.text(200, x.request().rawQuery()))))
-                        .any("/thread", EventLoopHandler.blocking(r -> {
-                            maxConcurrency.accumulateAndGet(running.incrementAndGet(), Math::max);
-                            running.decrementAndGet();
-                            byte[] text = r.rawQuery().getBytes(StandardCharsets.US_ASCII);
-                            return Response.of(200).stream(sink -> sink.write(ByteBuffer.wrap(text)));
-                        }))
-                        .any("/pool", x -> x.offload(pool, () -> Response.text(200, x.request().rawQuery()))));
+                TestServer server = start(
+                        nio,
+                        Routes.builder()
+                                .any(
+                                        "/loop",
+                                        x -> x.respond(
+                                                Response.text(200, x.request().rawQuery())))
+                                .any(
+                                        "/collect",
+                                        x -> x.collect(
+                                                10_000,
+                                                body -> x.respond(Response.text(
+                                                        200, x.request().rawQuery()))))
+                                .any("/thread", EventLoopHandler.blocking(r -> {
+                                    maxConcurrency.accumulateAndGet(running.incrementAndGet(), Math::max);
+                                    running.decrementAndGet();
+                                    byte[] text = r.rawQuery().getBytes(StandardCharsets.US_ASCII);
+                                    return Response.of(200).stream(sink -> sink.write(ByteBuffer.wrap(text)));
+                                }))
+                                .any(
+                                        "/pool",
+                                        x -> x.offload(
+                                                pool,
+                                                () -> Response.text(
+                                                        200, x.request().rawQuery()))));
                 RawClient client = server.connect()) {
             RandomGenerator random = Seed.announced("PipeliningTest").random();
             String[] paths = {"/loop", "/collect", "/thread", "/pool"};
@@ -57,7 +72,8 @@ class PipeliningTest {
                     throw new UncheckedIOException(failed);
                 }
             });
-            for (int i = 0; i < REQUESTS; i++) assertThat(client.readResponse().text()).isEqualTo(Integer.toString(i));
+            for (int i = 0; i < REQUESTS; i++)
+                assertThat(client.readResponse().text()).isEqualTo(Integer.toString(i));
             assertThat(client.isClosedByServer()).isTrue();
             sender.join();
             assertThat(maxConcurrency).hasValue(1);
@@ -80,7 +96,8 @@ class PipeliningTest {
             assertThat(server.send(ExchangeTest.get("/")).status()).isEqualTo(204);
             assertThat(started).hasValue(2);
             waiting.respond(Response.of(204));
-            for (int i = 0; i < 100; i++) assertThat(client.readResponse().status()).isEqualTo(204);
+            for (int i = 0; i < 100; i++)
+                assertThat(client.readResponse().status()).isEqualTo(204);
             Await.until("all requests have run", LIMIT, () -> started.get() == 101);
         }
     }

@@ -17,7 +17,11 @@ class RoutesTest {
     @BeforeAll
     static void start() throws Exception {
         PrometheusRegistry registry = new PrometheusRegistry();
-        Counter.builder().name("kelp_test_total").help("A test.").register(registry).inc(3);
+        Counter.builder()
+                .name("kelp_test_total")
+                .help("A test.")
+                .register(registry)
+                .inc(3);
         server = TestServer.start(Routes.builder()
                 .cleanPaths()
                 .get("/status", respondWith("status"))
@@ -64,7 +68,8 @@ class RoutesTest {
         RawClient.RawResponse post = server.send("POST //status HTTP/1.1\r\nHost: x\r\nContent-Length: 3\r\n\r\nabc");
         assertThat(post.status()).isEqualTo(307);
         assertThat(post.body()).isEmpty();
-        assertThat(server.send("GET //evil.example HTTP/1.1\r\nHost: x\r\n\r\n").header("Location")).isEqualTo("/evil.example");
+        assertThat(server.send("GET //evil.example HTTP/1.1\r\nHost: x\r\n\r\n").header("Location"))
+                .isEqualTo("/evil.example");
     }
 
     @Test

@@ -32,8 +32,8 @@ final class TestServer implements AutoCloseable {
         return start(HttpRuntime.start(2, InstantSource.system(), Ticker.system(), false), routes, options -> options);
     }
 
-    private static TestServer start(HttpRuntime runtime, Routes.Builder routes, UnaryOperator<HttpServerOptions> changes)
-            throws IOException {
+    private static TestServer start(
+            HttpRuntime runtime, Routes.Builder routes, UnaryOperator<HttpServerOptions> changes) throws IOException {
         HttpServerOptions options = HttpServerOptions.on(List.of(loopback(0)))
                 .withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofMillis(200)));
         return new TestServer(runtime, HttpServer.start(runtime, changes.apply(options), routes.build()));

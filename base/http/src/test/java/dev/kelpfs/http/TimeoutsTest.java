@@ -33,7 +33,8 @@ class TimeoutsTest {
 
     @Test
     void slowHeadGets408AndClose() throws Exception {
-        try (TestServer server = start(HttpTimeouts.defaults().withHead(SHORT)); RawClient client = server.connect()) {
+        try (TestServer server = start(HttpTimeouts.defaults().withHead(SHORT));
+                RawClient client = server.connect()) {
             client.send("GET / HTTP/1.1\r\nHo");
             RawClient.RawResponse response = client.readResponse();
             assertThat(response.status()).isEqualTo(408);
@@ -43,7 +44,8 @@ class TimeoutsTest {
 
     @Test
     void tricklingHeadTimesOut() throws Exception {
-        try (TestServer server = start(HttpTimeouts.defaults().withHead(SHORT)); RawClient client = server.connect()) {
+        try (TestServer server = start(HttpTimeouts.defaults().withHead(SHORT));
+                RawClient client = server.connect()) {
             client.send("GET / HTTP/1.1\r\nHost: x\r\n");
             Await.until("the server times out", Duration.ofSeconds(60), () -> {
                 if (client.hasUnreadBytes()) return true;
@@ -69,7 +71,8 @@ class TimeoutsTest {
 
     @Test
     void tricklingBodyTimesOut() throws Exception {
-        try (TestServer server = start(HttpTimeouts.defaults().withBody(SHORT, 1_000_000)); RawClient client = server.connect()) {
+        try (TestServer server = start(HttpTimeouts.defaults().withBody(SHORT, 1_000_000));
+                RawClient client = server.connect()) {
             client.send("POST /collect HTTP/1.1\r\nHost: x\r\nContent-Length: 100000\r\n\r\nabc");
             Await.until("the server times out", Duration.ofSeconds(60), () -> {
                 if (client.hasUnreadBytes()) return true;
@@ -85,7 +88,8 @@ class TimeoutsTest {
         CompletableFuture<Exchange> waiting = new CompletableFuture<>();
         // Long enough to send a request on a new connection, even on a busy machine.
         Duration idleLimit = Duration.ofSeconds(3);
-        HttpTimeouts strict = HttpTimeouts.defaults().withIdle(idleLimit).withHead(SHORT).withBody(SHORT, 1_000_000);
+        HttpTimeouts strict =
+                HttpTimeouts.defaults().withIdle(idleLimit).withHead(SHORT).withBody(SHORT, 1_000_000);
         try (TestServer server = TestServer.start(
                         Routes.builder().get("/slow", waiting::complete).fallback(x -> x.respond(Response.of(204))),
                         options -> options.withTimeouts(strict.withDrain(Duration.ZERO)));
@@ -108,7 +112,8 @@ class TimeoutsTest {
         CountDownLatch cut = new CountDownLatch(1);
         HttpTimeouts strict = HttpTimeouts.defaults().withIdle(SHORT);
         try (TestServer server = TestServer.start(
-                        Routes.builder().fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(sink -> {
+                Routes.builder()
+                        .fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(sink -> {
                             try {
                                 while (true) sink.write(ByteBuffer.allocate(100_000));
                             } catch (IOException gone) {
@@ -116,7 +121,7 @@ class TimeoutsTest {
                                 throw gone;
                             }
                         }))),
-                        options -> options.withTimeouts(strict))) {
+                options -> options.withTimeouts(strict))) {
             Await.until("the stalled client is disconnected after a timely request", LONG, () -> {
                 try (RawClient client = server.connect()) {
                     client.send(ExchangeTest.get("/"));

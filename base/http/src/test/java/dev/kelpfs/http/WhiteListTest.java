@@ -13,8 +13,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WhiteListTest {
     @ParameterizedTest
     @CsvSource({
-        "10.1.2.3, true", "10.255.0.1, true", "11.0.0.1, false", "192.168.1.7, true", "192.168.1.8, false", "::1, true",
-        "fd00::5, true", "fe80::5, false", "172.16.15.255, true", "172.16.16.0, false"
+        "10.1.2.3, true",
+        "10.255.0.1, true",
+        "11.0.0.1, false",
+        "192.168.1.7, true",
+        "192.168.1.8, false",
+        "::1, true",
+        "fd00::5, true",
+        "fe80::5, false",
+        "172.16.15.255, true",
+        "172.16.16.0, false"
     })
     void allowsAddressesAndNetworks(String peer, boolean admitted) {
         WhiteList list = WhiteList.of(List.of("10.0.0.0/8", " 192.168.1.7 ", "172.16.0.0/20", "::1", "fd00::/9", ""));
@@ -24,7 +32,8 @@ class WhiteListTest {
 
     @Test
     void emptyListAllowsAll() {
-        assertThat(WhiteList.of(List.of()).admits(InetAddress.ofLiteral("1.2.3.4"))).isTrue();
+        assertThat(WhiteList.of(List.of()).admits(InetAddress.ofLiteral("1.2.3.4")))
+                .isTrue();
     }
 
     @ParameterizedTest

@@ -30,7 +30,8 @@ final class ExifChunk {
         ByteBuffer in = ByteBuffer.wrap(file);
         for (long at = PNG_HEAD_BYTES; at + CHUNK_HEAD_BYTES <= file.length; ) {
             long bytes = Integer.toUnsignedLong(in.getInt((int) at));
-            if (text(file, (int) at + Integer.BYTES, 4).equals("eXIf")) return slice(file, at + CHUNK_HEAD_BYTES, bytes);
+            if (text(file, (int) at + Integer.BYTES, 4).equals("eXIf"))
+                return slice(file, at + CHUNK_HEAD_BYTES, bytes);
             at += CHUNK_HEAD_BYTES + bytes + PNG_CHECKSUM_BYTES;
         }
         return ByteBuffer.allocate(0);

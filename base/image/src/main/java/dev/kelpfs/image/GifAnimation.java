@@ -41,7 +41,9 @@ record GifAnimation(int width, int height, int frames) {
         ImageReader reader = reader(file);
         try {
             int frames = reader.getNumImages(true);
-            return frames < 2 ? Optional.empty() : Optional.of(new GifAnimation(size(file, SIZE_AT), size(file, SIZE_AT + 2), frames));
+            return frames < 2
+                    ? Optional.empty()
+                    : Optional.of(new GifAnimation(size(file, SIZE_AT), size(file, SIZE_AT + 2), frames));
         } finally {
             reader.dispose();
         }
@@ -61,7 +63,8 @@ record GifAnimation(int width, int height, int frames) {
             writer.prepareWriteSequence(null);
             BufferedImage canvas = new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB);
             for (int i = 0; i < frames; i++) {
-                IIOMetadataNode frameInfo = (IIOMetadataNode) reader.getImageMetadata(i).getAsTree(FRAME_FORMAT);
+                IIOMetadataNode frameInfo =
+                        (IIOMetadataNode) reader.getImageMetadata(i).getAsTree(FRAME_FORMAT);
                 IIOMetadataNode descriptor = child(frameInfo, "ImageDescriptor");
                 int left = Integer.parseInt(descriptor.getAttribute("imageLeftPosition"));
                 int top = Integer.parseInt(descriptor.getAttribute("imageTopPosition"));
@@ -69,10 +72,14 @@ record GifAnimation(int width, int height, int frames) {
                 String disposal = child(frameInfo, CONTROL).getAttribute("disposalMethod");
                 BufferedImage before = disposal.equals("restoreToPrevious") ? copy(canvas) : canvas;
                 draw(canvas, frame, left, top);
-                BufferedImage indexed = ImageUtil.createIndexed(change.apply(canvas), COLORS, Color.WHITE,
+                BufferedImage indexed = ImageUtil.createIndexed(
+                        change.apply(canvas),
+                        COLORS,
+                        Color.WHITE,
                         ImageUtil.DITHER_NONE | ImageUtil.TRANSPARENCY_BITMASK);
                 writer.writeToSequence(new IIOImage(indexed, null, frameMetadata(writer, indexed, frameInfo)), null);
-                if (disposal.equals("restoreToBackgroundColor")) clear(canvas, left, top, frame.getWidth(), frame.getHeight());
+                if (disposal.equals("restoreToBackgroundColor"))
+                    clear(canvas, left, top, frame.getWidth(), frame.getHeight());
                 canvas = before;
             }
             writer.endWriteSequence();
@@ -84,7 +91,8 @@ record GifAnimation(int width, int height, int frames) {
     }
 
     /** Builds metadata for a full-canvas frame, keeping the original frame's delay and loop count. */
-    private static IIOMetadata frameMetadata(ImageWriter writer, BufferedImage frame, IIOMetadataNode original) throws IOException {
+    private static IIOMetadata frameMetadata(ImageWriter writer, BufferedImage frame, IIOMetadataNode original)
+            throws IOException {
         IIOMetadata metadata = writer.getDefaultImageMetadata(ImageTypeSpecifier.createFromRenderedImage(frame), null);
         IIOMetadataNode root = (IIOMetadataNode) metadata.getAsTree(FRAME_FORMAT);
         IIOMetadataNode control = child(root, CONTROL);

@@ -18,7 +18,8 @@ final class ImageEncoder {
     private ImageEncoder() {}
 
     static byte[] write(BufferedImage image, ImageFormat format) throws IOException {
-        ImageWriter writer = ImageIO.getImageWritersByFormatName(format.outputFormat()).next();
+        ImageWriter writer =
+                ImageIO.getImageWritersByFormatName(format.outputFormat()).next();
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (var out = new MemoryCacheImageOutputStream(file)) {
             writer.setOutput(out);

@@ -43,7 +43,10 @@ record ImageLimits(long memoryBytes) {
     /** Returns the memory needed for a plan. */
     static long bytes(long fileBytes, ResizePlan plan, long heldPixels) {
         long intermediateBytes = (long) plan.width() * (plan.part().height() / step(plan)) * Integer.BYTES;
-        return fileBytes + heldPixels * BYTES_PER_HELD_PIXEL + plan.pixels() * BYTES_PER_RESULT_PIXEL + intermediateBytes;
+        return fileBytes
+                + heldPixels * BYTES_PER_HELD_PIXEL
+                + plan.pixels() * BYTES_PER_RESULT_PIXEL
+                + intermediateBytes;
     }
 
     /**
@@ -53,12 +56,17 @@ record ImageLimits(long memoryBytes) {
      */
     static Optional<String> tooManyPixels(int width, int height, int frames) {
         if ((long) width * height <= MAX_DECODED_PIXELS / frames) return Optional.empty();
-        return Optional.of("the image is " + width + " x " + height + " pixels" + (frames > 1 ? " in each of " + frames + " frames" : "") + ", which exceeds the limit of " + MAX_DECODED_PIXELS + " pixels; request the original without resizing or cropping");
+        return Optional.of("the image is " + width + " x " + height + " pixels"
+                + (frames > 1 ? " in each of " + frames + " frames" : "") + ", which exceeds the limit of "
+                + MAX_DECODED_PIXELS + " pixels; request the original without resizing or cropping");
     }
 
     /** Returns the reason that a plan is rejected, or empty if it is allowed. */
     Optional<String> tooMuchMemory(long bytes, ResizePlan plan) {
         if (bytes <= memoryBytes) return Optional.empty();
-        return Optional.of("resizing " + plan.part().width() + " x " + plan.part().height() + " to " + plan.width() + " x " + plan.height() + " pixels needs " + bytes + " bytes, but the image memory limit is " + memoryBytes + "; request a smaller size or the original image, or increase the server's heap");
+        return Optional.of("resizing " + plan.part().width() + " x "
+                + plan.part().height() + " to " + plan.width() + " x " + plan.height() + " pixels needs " + bytes
+                + " bytes, but the image memory limit is " + memoryBytes
+                + "; request a smaller size or the original image, or increase the server's heap");
     }
 }

@@ -26,8 +26,10 @@ final class ImageMemory {
     /** This field, the next two, and all fields of reservations are guarded by {@code lock}. */
     @GuardedBy("lock")
     private final List<Reservation> waiting = new ArrayList<>();
+
     @GuardedBy("lock")
     private long freeBytes;
+
     @GuardedBy("lock")
     private long resultBytesHeld;
 

@@ -49,7 +49,11 @@ public final class ImageProcessor implements AutoCloseable {
         limits = new ImageLimits(memoryBytes);
         memory = new ImageMemory(memoryBytes);
         threads = new ThreadPoolExecutor(
-                THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_REQUESTS),
+                THREADS,
+                THREADS,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_REQUESTS),
                 Thread.ofPlatform().name("kelp-picture-", 0).daemon().factory());
         threads.allowCoreThreadTimeOut(true);
     }
@@ -69,23 +73,33 @@ public final class ImageProcessor implements AutoCloseable {
         return process(file, (content, reservation) -> {
             try (ImageDecoder reader = ImageDecoder.open(content).orElse(null)) {
                 if (reader == null) return UNCHANGED;
-                GifAnimation animation = format == ImageFormat.GIF ? GifAnimation.of(content).orElse(null) : null;
+                GifAnimation animation =
+                        format == ImageFormat.GIF ? GifAnimation.of(content).orElse(null) : null;
                 if (animation != null) return animated(content, reservation, animation, request);
                 Orientation orientation = Orientation.of(Orientation.readExifValue(content));
                 int width = reader.width();
                 int height = reader.height();
                 // Sizes and crops refer to the image as displayed.
                 Optional<ResizePlan> plan = ResizePlan.of(
-                                request, format, orientation.isSideways() ? height : width, orientation.isSideways() ? width : height)
+                                request,
+                                format,
+                                orientation.isSideways() ? height : width,
+                                orientation.isSideways() ? width : height)
                         .map(shown -> orientation.stored(shown, width, height));
                 if (plan.isEmpty()) return UNCHANGED;
-                return encode(content, reservation, reader, plan.get(), decoded ->
-                        ImageEncoder.write(orientation.upright(resized(decoded, plan.get())), format));
+                return encode(
+                        content,
+                        reservation,
+                        reader,
+                        plan.get(),
+                        decoded -> ImageEncoder.write(orientation.upright(resized(decoded, plan.get())), format));
             }
         });
     }
 
-    private Attempt animated(byte[] file, ImageMemory.Reservation reservation, GifAnimation animation, ResizeRequest request) throws IOException {
+    private Attempt animated(
+            byte[] file, ImageMemory.Reservation reservation, GifAnimation animation, ResizeRequest request)
+            throws IOException {
         Optional<ResizePlan> plan = ResizePlan.of(request, ImageFormat.GIF, animation.width(), animation.height());
         if (plan.isEmpty()) return UNCHANGED;
         Optional<String> pixels = ImageLimits.tooManyPixels(animation.width(), animation.height(), animation.frames());
@@ -96,8 +110,9 @@ public final class ImageProcessor implements AutoCloseable {
         if (tooMuch.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(tooMuch.get()));
         if (!reservation.resize(bytes)) return new Attempt.NeedsMore(bytes);
         ResizePlan.Part part = plan.get().part();
-        byte[] result = animation.transform(file, frame -> resized(
-                frame.getSubimage(part.left(), part.top(), part.width(), part.height()), plan.get()));
+        byte[] result = animation.transform(
+                file,
+                frame -> resized(frame.getSubimage(part.left(), part.top(), part.width(), part.height()), plan.get()));
         reservation.keep(result.length);
         return new Attempt.Done(new ImageResult.Changed(result, reservation::close));
     }
@@ -118,8 +133,13 @@ public final class ImageProcessor implements AutoCloseable {
                 if (reader == null) return UNCHANGED;
                 Orientation orientation = Orientation.of(Orientation.readExifValue(content));
                 var whole = new ResizePlan.Part(0, 0, reader.width(), reader.height());
-                return encode(content, reservation, reader, new ResizePlan(whole, whole.width(), whole.height()), decoded ->
-                        ImageEncoder.write(orientation.upright(ImageEncoder.toPackedInts(decoded)), ImageFormat.JPEG));
+                return encode(
+                        content,
+                        reservation,
+                        reader,
+                        new ResizePlan(whole, whole.width(), whole.height()),
+                        decoded -> ImageEncoder.write(
+                                orientation.upright(ImageEncoder.toPackedInts(decoded)), ImageFormat.JPEG));
             }
         });
     }
@@ -172,7 +192,8 @@ public final class ImageProcessor implements AutoCloseable {
     }
 
     /** Runs one attempt and releases its memory, unless the result still needs it. */
-    private Attempt attempt(ImageSource file, Job job, ImageMemory.Reservation reservation) throws IOException, InterruptedException {
+    private Attempt attempt(ImageSource file, Job job, ImageMemory.Reservation reservation)
+            throws IOException, InterruptedException {
         boolean transferred = false;
         try {
             byte[] content = file.content().fetch();
@@ -184,7 +205,8 @@ public final class ImageProcessor implements AutoCloseable {
         }
     }
 
-    private Attempt encode(byte[] file, ImageMemory.Reservation reservation, ImageDecoder reader, ResizePlan plan, Step step)
+    private Attempt encode(
+            byte[] file, ImageMemory.Reservation reservation, ImageDecoder reader, ResizePlan plan, Step step)
             throws IOException {
         Optional<String> pixels = ImageLimits.tooManyPixels(reader.width(), reader.height(), 1);
         if (pixels.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(pixels.get()));

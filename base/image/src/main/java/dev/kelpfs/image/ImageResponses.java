@@ -23,7 +23,10 @@ public record ImageResponses(ImageProcessor processor) {
         try {
             long bytes = content.bytes();
             if (bytes > processor.maxFileBytes()) {
-                throw new HttpException(UNPROCESSABLE, "the image is " + bytes + " bytes, which exceeds the processing limit of " + processor.maxFileBytes() + "; request the original without resizing or cropping");
+                throw new HttpException(
+                        UNPROCESSABLE,
+                        "the image is " + bytes + " bytes, which exceeds the processing limit of "
+                                + processor.maxFileBytes() + "; request the original without resizing or cropping");
             }
             ImageSource file = new ImageSource(bytes, content::readAll, request::isAbandoned);
             return switch (processor.transform(file, format, resize)) {

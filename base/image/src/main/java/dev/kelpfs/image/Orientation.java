@@ -35,7 +35,8 @@ record Orientation(boolean mirrored, int quarters) {
                 chunk.get(exif);
                 return numberOf(exif);
             }
-            for (JPEGSegment segment : JPEGSegmentUtil.readSegments(new ByteArrayImageInputStream(file), JPEG.APP1, "Exif")) {
+            for (JPEGSegment segment :
+                    JPEGSegmentUtil.readSegments(new ByteArrayImageInputStream(file), JPEG.APP1, "Exif")) {
                 byte[] exif = segment.data().readAllBytes();
                 if (exif.length > 1) return numberOf(exif);
             }
@@ -99,7 +100,9 @@ record Orientation(boolean mirrored, int quarters) {
         int partHeight = isSideways() ? displayed.width() : displayed.height();
         if (mirrored) left = width - left - partWidth;
         var part = new ResizePlan.Part(left, top, partWidth, partHeight);
-        return isSideways() ? new ResizePlan(part, plan.height(), plan.width()) : new ResizePlan(part, plan.width(), plan.height());
+        return isSideways()
+                ? new ResizePlan(part, plan.height(), plan.width())
+                : new ResizePlan(part, plan.width(), plan.height());
     }
 
     /**
@@ -111,7 +114,8 @@ record Orientation(boolean mirrored, int quarters) {
         int width = rotated.getWidth();
         int height = rotated.getHeight();
         if (equals(UPRIGHT)) return rotated;
-        BufferedImage result = new BufferedImage(isSideways() ? height : width, isSideways() ? width : height, rotated.getType());
+        BufferedImage result =
+                new BufferedImage(isSideways() ? height : width, isSideways() ? width : height, rotated.getType());
         int[] row = new int[width];
         for (int y = 0; y < height; y++) {
             rotated.getRGB(0, y, width, 1, row, 0, width);

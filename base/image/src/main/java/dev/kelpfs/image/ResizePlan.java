@@ -22,9 +22,14 @@ record ResizePlan(Part part, int width, int height) {
      * exceeds the image is ignored. An image is only resized if it exceeds a requested dimension.
      */
     static Optional<ResizePlan> of(ResizeRequest request, ImageFormat format, int width, int height) {
-        boolean crops = request.hasCrop() && format.supportsCrop() && request.right() <= width && request.bottom() <= height;
+        boolean crops =
+                request.hasCrop() && format.supportsCrop() && request.right() <= width && request.bottom() <= height;
         Part part = crops
-                ? new Part(request.left(), request.top(), request.right() - request.left(), request.bottom() - request.top())
+                ? new Part(
+                        request.left(),
+                        request.top(),
+                        request.right() - request.left(),
+                        request.bottom() - request.top())
                 : new Part(0, 0, width, height);
         boolean resized = (request.width() > 0 && part.width > request.width())
                 || (request.height() > 0 && part.height > request.height());

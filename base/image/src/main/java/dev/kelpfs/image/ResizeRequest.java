@@ -39,9 +39,13 @@ public record ResizeRequest(int left, int top, int right, int bottom, int width,
             default -> Mode.EXACT;
         };
         return new ResizeRequest(
-                number(parameter.apply("crop_x1")), number(parameter.apply("crop_y1")), number(parameter.apply("crop_x2")),
-                number(parameter.apply("crop_y2")), Math.max(0, number(parameter.apply("width"))),
-                Math.max(0, number(parameter.apply("height"))), mode);
+                number(parameter.apply("crop_x1")),
+                number(parameter.apply("crop_y1")),
+                number(parameter.apply("crop_x2")),
+                number(parameter.apply("crop_y2")),
+                Math.max(0, number(parameter.apply("width"))),
+                Math.max(0, number(parameter.apply("height"))),
+                mode);
     }
 
     /** Returns whether the request could change an image of this format. */

@@ -13,9 +13,12 @@ import java.util.Optional;
 public record UploadRotation(ImageProcessor processor, boolean enabled) {
     /** Returns whether {@link #apply} must be called for a file. May be called from any thread. */
     public boolean appliesTo(UploadedFile file) {
-        return enabled && !file.head().compressed()
+        return enabled
+                && !file.head().compressed()
                 && (file.head().mime().equals("image/jpeg")
-                        || ImageFormat.ofExtension(extension(file.head().name())).filter(ImageFormat.JPEG::equals).isPresent());
+                        || ImageFormat.ofExtension(extension(file.head().name()))
+                                .filter(ImageFormat.JPEG::equals)
+                                .isPresent());
     }
 
     /**

@@ -32,7 +32,8 @@ class ImageMemoryTest {
         return share;
     }
 
-    private static ImageMemory.Reservation granted(CompletableFuture<Optional<ImageMemory.Reservation>> share) throws Exception {
+    private static ImageMemory.Reservation granted(CompletableFuture<Optional<ImageMemory.Reservation>> share)
+            throws Exception {
         return share.get(60, TimeUnit.SECONDS).orElseThrow();
     }
 

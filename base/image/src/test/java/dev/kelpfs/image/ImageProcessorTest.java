@@ -29,7 +29,8 @@ class ImageProcessorTest {
     private static final int WIDTH = 800;
     private static final int HEIGHT = 600;
     private static final ResizeRequest SMALL = new ResizeRequest(0, 0, 0, 0, 80, 0, ResizeRequest.Mode.EXACT);
-    private static final ResizeRequest HALF = new ResizeRequest(0, 0, WIDTH, HEIGHT / 2, 0, 0, ResizeRequest.Mode.EXACT);
+    private static final ResizeRequest HALF =
+            new ResizeRequest(0, 0, WIDTH, HEIGHT / 2, 0, 0, ResizeRequest.Mode.EXACT);
 
     private final byte[] photo = noise();
 
@@ -57,10 +58,13 @@ class ImageProcessorTest {
     void concurrentRequestsStayWithinMemoryLimit() throws Exception {
         AtomicInteger held = new AtomicInteger();
         AtomicInteger peak = new AtomicInteger();
-        ImageSource counted = new ImageSource(photo.length, () -> {
-            peak.accumulateAndGet(held.incrementAndGet(), Math::max);
-            return photo.clone();
-        }, () -> false);
+        ImageSource counted = new ImageSource(
+                photo.length,
+                () -> {
+                    peak.accumulateAndGet(held.incrementAndGet(), Math::max);
+                    return photo.clone();
+                },
+                () -> false);
         try (ImageProcessor processor = new ImageProcessor(memoryBytes, Await.MAX_TIMEOUT);
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<ImageResult>> futures = new ArrayList<>();
@@ -68,7 +72,8 @@ class ImageProcessorTest {
                 futures.add(clients.submit(() -> {
                     ImageResult outcome = processor.transform(counted, ImageFormat.PNG, SMALL);
                     held.decrementAndGet();
-                    if (outcome instanceof ImageResult.Changed changed) changed.onClose().run();
+                    if (outcome instanceof ImageResult.Changed changed)
+                        changed.onClose().run();
                     return outcome;
                 }));
             }
@@ -87,7 +92,8 @@ class ImageProcessorTest {
             ImageResult last = processor.transform(file(), ImageFormat.PNG, HALF);
             while (last instanceof ImageResult.Changed changed) {
                 results.add(changed);
-                assertThat(results.stream().mapToLong(one -> one.bytes().length).sum()).isLessThan(capacity);
+                assertThat(results.stream().mapToLong(one -> one.bytes().length).sum())
+                        .isLessThan(capacity);
                 last = processor.transform(file(), ImageFormat.PNG, HALF);
             }
             assertThat(last).isInstanceOf(ImageResult.Busy.class);
@@ -109,44 +115,79 @@ class ImageProcessorTest {
         byte[] exif = exif(number);
         ByteBuffer out = ByteBuffer.allocate(jpeg.length + exif.length + 10);
         out.put(jpeg, 0, 2).putShort((short) 0xffe1).putShort((short) (exif.length + 8));
-        return out.put("Exif\0\0".getBytes(StandardCharsets.US_ASCII)).put(exif).put(jpeg, 2, jpeg.length - 2).array();
+        return out.put("Exif\0\0".getBytes(StandardCharsets.US_ASCII))
+                .put(exif)
+                .put(jpeg, 2, jpeg.length - 2)
+                .array();
     }
 
     /** A TIFF directory with one entry. */
     private static byte[] exif(int number) {
-        return ByteBuffer.allocate(26).put("MM\0*".getBytes(StandardCharsets.US_ASCII)).putInt(8).putShort((short) 1)
-                .putShort((short) 0x112).putShort((short) 3).putInt(1).putShort((short) number).putShort((short) 0).putInt(0).array();
+        return ByteBuffer.allocate(26)
+                .put("MM\0*".getBytes(StandardCharsets.US_ASCII))
+                .putInt(8)
+                .putShort((short) 1)
+                .putShort((short) 0x112)
+                .putShort((short) 3)
+                .putInt(1)
+                .putShort((short) number)
+                .putShort((short) 0)
+                .putInt(0)
+                .array();
     }
 
     @Test
     void readsOrientationFromPngAndWebpChunks() {
-        byte[] png = ByteBuffer.allocate(100).putLong(0x89504e470d0a1a0aL).putInt(3).put("tEXt".getBytes(StandardCharsets.US_ASCII))
-                .put(new byte[7]).putInt(26).put("eXIf".getBytes(StandardCharsets.US_ASCII)).put(exif(6)).array();
+        byte[] png = ByteBuffer.allocate(100)
+                .putLong(0x89504e470d0a1a0aL)
+                .putInt(3)
+                .put("tEXt".getBytes(StandardCharsets.US_ASCII))
+                .put(new byte[7])
+                .putInt(26)
+                .put("eXIf".getBytes(StandardCharsets.US_ASCII))
+                .put(exif(6))
+                .array();
         assertThat(Orientation.readExifValue(png)).isEqualTo(6);
-        byte[] webp = ByteBuffer.allocate(100).order(ByteOrder.LITTLE_ENDIAN).put("RIFF".getBytes(StandardCharsets.US_ASCII)).putInt(92)
-                .put("WEBPVP8X".getBytes(StandardCharsets.US_ASCII)).putInt(9).put(new byte[10])
-                .put("EXIF".getBytes(StandardCharsets.US_ASCII)).putInt(26).put(exif(8)).array();
+        byte[] webp = ByteBuffer.allocate(100)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put("RIFF".getBytes(StandardCharsets.US_ASCII))
+                .putInt(92)
+                .put("WEBPVP8X".getBytes(StandardCharsets.US_ASCII))
+                .putInt(9)
+                .put(new byte[10])
+                .put("EXIF".getBytes(StandardCharsets.US_ASCII))
+                .putInt(26)
+                .put(exif(8))
+                .array();
         assertThat(Orientation.readExifValue(webp)).isEqualTo(8);
-        assertThat(Orientation.readExifValue(Arrays.copyOf(webp, 50))).as("truncated").isEqualTo(1);
+        assertThat(Orientation.readExifValue(Arrays.copyOf(webp, 50)))
+                .as("truncated")
+                .isEqualTo(1);
     }
 
     @Test
     void boundsQueue() throws Exception {
         CountDownLatch slowDisk = new CountDownLatch(1);
         Set<Thread> waiting = ConcurrentHashMap.newKeySet();
-        ImageSource slow = new ImageSource(photo.length, () -> {
-            slowDisk.await();
-            return photo.clone();
-        }, () -> {
-            waiting.add(Thread.currentThread());
-            return false;
-        });
+        ImageSource slow = new ImageSource(
+                photo.length,
+                () -> {
+                    slowDisk.await();
+                    return photo.clone();
+                },
+                () -> {
+                    waiting.add(Thread.currentThread());
+                    return false;
+                });
         try (ImageProcessor processor = new ImageProcessor(memoryBytes, Await.MAX_TIMEOUT);
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < ImageProcessor.MAX_REQUESTS; i++) {
                 clients.submit(() -> processor.transform(slow, ImageFormat.PNG, SMALL));
             }
-            Await.until("all but the first request are waiting", Await.MAX_TIMEOUT, () -> waiting.size() == ImageProcessor.MAX_REQUESTS - 1);
+            Await.until(
+                    "all but the first request are waiting",
+                    Await.MAX_TIMEOUT,
+                    () -> waiting.size() == ImageProcessor.MAX_REQUESTS - 1);
             assertThat(processor.transform(file(), ImageFormat.PNG, SMALL)).isInstanceOf(ImageResult.Busy.class);
             clients.shutdownNow();
             slowDisk.countDown();

@@ -15,7 +15,8 @@ import io.grpc.MethodDescriptor;
  * <p>Source: docs/protocol/configuration.md, gRPC tokens.
  */
 public final class CallToken {
-    private static final Metadata.Key<String> HEADER = Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> HEADER =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
     private static final String SCHEME = "Bearer ";
 
     private CallToken() {}
@@ -31,7 +32,8 @@ public final class CallToken {
     static ClientInterceptor signedBy(ClusterKey key) {
         return new ClientInterceptor() {
             @Override
-            public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            public <Q, A> ClientCall<Q, A> interceptCall(
+                    MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
                 ClientCall<Q, A> call = next.newCall(method, options);
                 String token = key.token();
                 if (token.isEmpty()) return call;

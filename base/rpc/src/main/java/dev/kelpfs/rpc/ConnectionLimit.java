@@ -33,8 +33,10 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
     /** Maximum number of excess connections kept open concurrently to receive an error. */
     private static final int MAX_EXCESS_CONNECTIONS = 100;
+
     private static final int CLOSE_DELAY_SECONDS = 5;
-    private static final String REASON = "this server has reached its per-address or total connection limit;" + " close some connections or try again later";
+    private static final String REASON = "this server has reached its per-address or total connection limit;"
+            + " close some connections or try again later";
 
     private final ConnectionSlots slots;
     private final Set<SocketAddress> aboveLimit = ConcurrentHashMap.newKeySet();
@@ -87,15 +89,19 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
     /** Logs at most once a minute, because clients keep retrying. */
     private void report(ChannelHandlerContext context, InetSocketAddress peer) {
         if (!isReported.compareAndSet(false, true)) return;
-        LOG.warn("rejecting gRPC connections, including one from {}: {}", peer.getAddress().getHostAddress(), REASON);
+        LOG.warn(
+                "rejecting gRPC connections, including one from {}: {}",
+                peer.getAddress().getHostAddress(),
+                REASON);
         context.executor().schedule(() -> isReported.set(false), 1, TimeUnit.MINUTES);
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         if (aboveLimit.isEmpty() || !isAboveLimit(call)) return next.startCall(call, headers);
         call.close(Status.UNAVAILABLE.withDescription(REASON), new Metadata());
-        return new ServerCall.Listener<>() { };
+        return new ServerCall.Listener<>() {};
     }
 
     private boolean isAboveLimit(ServerCall<?, ?> call) {

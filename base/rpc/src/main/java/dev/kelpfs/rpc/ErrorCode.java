@@ -85,7 +85,10 @@ public enum ErrorCode {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSE_DEPTH; depth++, cause = cause.getCause()) {
             if (cause instanceof StatusRuntimeException || cause instanceof StatusException) {
-                return of(Status.trailersFromThrowable(cause), String.valueOf(Status.fromThrowable(cause).getDescription()), paths);
+                return of(
+                        Status.trailersFromThrowable(cause),
+                        String.valueOf(Status.fromThrowable(cause).getDescription()),
+                        paths);
             }
         }
         return OTHER;

@@ -13,12 +13,15 @@ import io.grpc.Status;
  */
 final class ErrorCodeTrailer implements ServerInterceptor {
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return next.startCall(new SimpleForwardingServerCall<Q, A>(call) {
-            @Override
-            public void close(Status status, Metadata trailers) {
-                super.close(status, status.isOk() ? trailers : ErrorCode.OTHER.addTo(trailers));
-            }
-        }, headers);
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        return next.startCall(
+                new SimpleForwardingServerCall<Q, A>(call) {
+                    @Override
+                    public void close(Status status, Metadata trailers) {
+                        super.close(status, status.isOk() ? trailers : ErrorCode.OTHER.addTo(trailers));
+                    }
+                },
+                headers);
     }
 }

@@ -16,8 +16,8 @@ final class GrpcCredentials {
     private GrpcCredentials() {}
 
     static SslContext ofServer(Tls tls) {
-        X509ExtendedKeyManager identity = tls.identity()
-                .orElseThrow(() -> new IllegalArgumentException("a TLS server requires a certificate"));
+        X509ExtendedKeyManager identity =
+                tls.identity().orElseThrow(() -> new IllegalArgumentException("a TLS server requires a certificate"));
         SslContextBuilder builder = SslContextBuilder.forServer(identity);
         tls.trust().ifPresent(trust -> builder.trustManager(trust).clientAuth(ClientAuth.REQUIRE));
         return built(builder, tls);
@@ -32,12 +32,15 @@ final class GrpcCredentials {
 
     private static SslContext built(SslContextBuilder builder, Tls tls) {
         // The JDK provider consults the key and trust managers directly, so certificates can be rotated at runtime.
-        GrpcSslContexts.configure(builder, SslProvider.JDK).protocols(tls.protocols()).sessionTimeout(Tls.SESSION_SECONDS);
+        GrpcSslContexts.configure(builder, SslProvider.JDK)
+                .protocols(tls.protocols())
+                .sessionTimeout(Tls.SESSION_SECONDS);
         if (!tls.cipherSuites().isEmpty()) builder.ciphers(tls.cipherSuites());
         try {
             return builder.build();
         } catch (SSLException missing) {
-            throw new IllegalStateException("this Java runtime does not support the configured TLS settings: " + missing.getMessage(), missing);
+            throw new IllegalStateException(
+                    "this Java runtime does not support the configured TLS settings: " + missing.getMessage(), missing);
         }
     }
 }

@@ -13,11 +13,14 @@ public final class GrpcStatusText {
     public static String of(Status status) {
         StringBuilder line = new StringBuilder(status.getCode().toString());
         String description = status.getDescription();
-        if (description != null && !description.equalsIgnoreCase(GENERIC_DESCRIPTION)) line.append(": ").append(firstLine(description));
-        if (ConnectFailures.isRefused(status)) return line.append(": connection refused").toString();
+        if (description != null && !description.equalsIgnoreCase(GENERIC_DESCRIPTION))
+            line.append(": ").append(firstLine(description));
+        if (ConnectFailures.isRefused(status))
+            return line.append(": connection refused").toString();
         Throwable cause = status.getCause();
         String reason = cause == null ? null : cause.getMessage();
-        if (reason != null && (description == null || !description.contains(reason))) line.append(": ").append(firstLine(reason));
+        if (reason != null && (description == null || !description.contains(reason)))
+            line.append(": ").append(firstLine(reason));
         return line.toString();
     }
 

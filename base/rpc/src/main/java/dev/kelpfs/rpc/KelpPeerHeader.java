@@ -17,7 +17,9 @@ public final class KelpPeerHeader {
     private static final Metadata.Key<String> HEADER = Metadata.Key.of("kelp-peer", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<Boolean> IS_KELP = Context.key("kelp-peer");
     /** The signature of the filer's metadata store, in hexadecimal. */
-    private static final Metadata.Key<String> STORE = Metadata.Key.of("kelp-filer-store", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> STORE =
+            Metadata.Key.of("kelp-filer-store", Metadata.ASCII_STRING_MARSHALLER);
+
     private static final Context.Key<Integer> FILER_STORE = Context.key("kelp-filer-store");
     private static final int HEXADECIMAL = 16;
 

@@ -15,7 +15,8 @@ import io.grpc.Status;
  */
 final class MessageRejections implements ServerInterceptor {
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         RejectableCall<Q, A> rejectable = new RejectableCall<>(call);
         ReceivedMessages.current().setRejector(rejectable);
         return new SimpleForwardingServerCallListener<>(next.startCall(rejectable, headers)) {
@@ -32,9 +33,11 @@ final class MessageRejections implements ServerInterceptor {
     }
 
     /** Synchronizes access, because a server call is not thread-safe. */
-    private static final class RejectableCall<Q, A> extends SimpleForwardingServerCall<Q, A> implements ReceivedMessages.Rejector {
+    private static final class RejectableCall<Q, A> extends SimpleForwardingServerCall<Q, A>
+            implements ReceivedMessages.Rejector {
         @GuardedBy("this")
         private boolean isRejected;
+
         @GuardedBy("this")
         private boolean isClosed;
 

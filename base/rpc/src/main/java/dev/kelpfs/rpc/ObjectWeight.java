@@ -21,14 +21,20 @@ final class ObjectWeight {
     private static final int UNKNOWN_BYTES = 128;
     /** Maximum nesting depth; the parser rejects deeper messages. */
     private static final int MAX_DEPTH = 101;
+
     private static final int NUMBER_BITS = 64;
 
     /** The meaning of the next varint. */
-    private enum Next { TAG, LENGTH, VALUE }
+    private enum Next {
+        TAG,
+        LENGTH,
+        VALUE
+    }
 
     private final Descriptor[] types = new Descriptor[MAX_DEPTH];
     /** End offset of the message at each depth. */
     private final long[] ends = new long[MAX_DEPTH];
+
     private int depth;
     private long position;
     private long skipped;
@@ -101,13 +107,14 @@ final class ObjectWeight {
             case WireFormat.WIRETYPE_FIXED64 -> skipped = Long.BYTES;
             case WireFormat.WIRETYPE_FIXED32 -> skipped = Integer.BYTES;
             case WireFormat.WIRETYPE_LENGTH_DELIMITED -> next = Next.LENGTH;
-            default -> { }
+            default -> {}
         }
     }
 
     /** Returns whether the parser accepts this wire type for the field; otherwise it is kept as an unknown field. */
     private static boolean acceptsWireType(FieldDescriptor field, int wireType) {
-        return wireType == field.getLiteType().getWireType() || (field.isPackable() && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED);
+        return wireType == field.getLiteType().getWireType()
+                || (field.isPackable() && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED);
     }
 
     private void content(long length) {
@@ -118,7 +125,8 @@ final class ObjectWeight {
             weight += of(types[depth]);
             return;
         }
-        boolean isText = field == null || field.getJavaType() == JavaType.STRING || field.getJavaType() == JavaType.BYTE_STRING;
+        boolean isText =
+                field == null || field.getJavaType() == JavaType.STRING || field.getJavaType() == JavaType.BYTE_STRING;
         // Packed numbers are stored back to back, and each takes at least one byte.
         weight += isText ? TEXT_BYTES + length : NUMBER_BYTES * length;
         skipped = length;

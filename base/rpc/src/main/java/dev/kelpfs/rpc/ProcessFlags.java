@@ -57,7 +57,8 @@ public record ProcessFlags(String process, String version, String command, List<
     }
 
     private String text() {
-        return Stream.concat(Stream.of(line(process, version, command, "")),
+        return Stream.concat(
+                        Stream.of(line(process, version, command, "")),
                         values.stream().map(value -> line(value.name, value.value, value.usual, value.origin)))
                 .collect(Collectors.joining("\n"));
     }
@@ -69,12 +70,20 @@ public record ProcessFlags(String process, String version, String command, List<
     private static ProcessFlags parse(String text) {
         List<List<String>> lines = new ArrayList<>();
         for (String line : text.split("\n")) {
-            List<String> fields = Stream.of(line.split(" ", -1)).map(field -> URLDecoder.decode(field, UTF_8)).collect(Collectors.toList());
+            List<String> fields = Stream.of(line.split(" ", -1))
+                    .map(field -> URLDecoder.decode(field, UTF_8))
+                    .collect(Collectors.toList());
             if (fields.size() != FIELDS) throw new IllegalArgumentException("malformed process flags");
             lines.add(fields);
         }
         List<String> first = lines.get(0);
-        return new ProcessFlags(first.get(0), first.get(1), first.get(2), lines.stream().skip(1)
-                .map(line -> new Value(line.get(0), line.get(1), line.get(2), line.get(3))).collect(Collectors.toList()));
+        return new ProcessFlags(
+                first.get(0),
+                first.get(1),
+                first.get(2),
+                lines.stream()
+                        .skip(1)
+                        .map(line -> new Value(line.get(0), line.get(1), line.get(2), line.get(3)))
+                        .collect(Collectors.toList()));
     }
 }

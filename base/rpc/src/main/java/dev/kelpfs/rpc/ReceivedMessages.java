@@ -31,17 +31,22 @@ final class ReceivedMessages extends ServerStreamTracer {
     // State of the current message.
     @GuardedBy("this")
     private long wireBytes;
+
     @GuardedBy("this")
     private long plainBytes;
+
     @GuardedBy("this")
     private long heldBytes;
+
     @GuardedBy("this")
     private boolean isArriving;
+
     @GuardedBy("this")
     private int checks;
 
     @GuardedBy("this")
     private @Nullable Status rejection;
+
     @GuardedBy("this")
     private @Nullable Rejector call;
 
@@ -163,7 +168,9 @@ final class ReceivedMessages extends ServerStreamTracer {
     @GuardedBy("this")
     private @Nullable Status grow(long bytes) {
         if (rejection != null) return rejection;
-        return bytes > maxBytes ? exhausted("message exceeds the limit of " + maxBytes / MEBIBYTE + " MiB") : hold(bytes);
+        return bytes > maxBytes
+                ? exhausted("message exceeds the limit of " + maxBytes / MEBIBYTE + " MiB")
+                : hold(bytes);
     }
 
     @GuardedBy("this")
@@ -171,7 +178,8 @@ final class ReceivedMessages extends ServerStreamTracer {
         long missing = bytes - MessageMemory.FREE_BYTES - heldBytes;
         if (missing <= 0) return null;
         if (!memory.tryAcquire(missing)) {
-            return exhausted("the shared message memory of " + memory.capacity() / MEBIBYTE + " MiB, a quarter of the server's heap (-Xmx), is exhausted; try again or send smaller messages");
+            return exhausted("the shared message memory of " + memory.capacity() / MEBIBYTE
+                    + " MiB, a quarter of the server's heap (-Xmx), is exhausted; try again or send smaller messages");
         }
         heldBytes += missing;
         return null;
@@ -188,7 +196,8 @@ final class ReceivedMessages extends ServerStreamTracer {
             long seconds = (long) checks * RpcLimits.SLOW_MESSAGE_CHECK_SECONDS - RpcLimits.SLOW_MESSAGE_GRACE_SECONDS;
             if (wireBytes >= seconds * RpcLimits.MIN_MESSAGE_BYTES_PER_SECOND) return;
         }
-        reject(exhausted("message arrived too slowly; large messages must be sent at " + RpcLimits.MIN_MESSAGE_BYTES_PER_SECOND / 1024 + " KiB/s or more"));
+        reject(exhausted("message arrived too slowly; large messages must be sent at "
+                + RpcLimits.MIN_MESSAGE_BYTES_PER_SECOND / 1024 + " KiB/s or more"));
     }
 
     private void reject(Status reason) {

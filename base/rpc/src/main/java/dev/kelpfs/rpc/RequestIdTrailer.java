@@ -11,7 +11,8 @@ import java.util.function.Supplier;
 
 /** Echoes a unary call's request id in the trailer, or generates one if it has none, as SeaweedFS does. */
 final class RequestIdTrailer implements ServerInterceptor {
-    static final Metadata.Key<String> REQUEST_ID = Metadata.Key.of("x-amz-request-id", Metadata.ASCII_STRING_MARSHALLER);
+    static final Metadata.Key<String> REQUEST_ID =
+            Metadata.Key.of("x-amz-request-id", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Supplier<String> freshIds;
 
@@ -20,7 +21,8 @@ final class RequestIdTrailer implements ServerInterceptor {
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         if (call.getMethodDescriptor().getType() != MethodType.UNARY) return next.startCall(call, headers);
         return next.startCall(
                 new SimpleForwardingServerCall<Q, A>(call) {

@@ -37,7 +37,8 @@ public final class ResponseTrailers implements ServerInterceptor {
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         Metadata added = new Metadata();
         ServerCall<Q, A> adding = new SimpleForwardingServerCall<Q, A>(call) {
             @Override

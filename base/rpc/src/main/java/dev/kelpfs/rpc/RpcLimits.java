@@ -5,6 +5,7 @@ final class RpcLimits {
     static final int MAX_MESSAGE_BYTES = 1 << 30;
     /** The message memory budget is the heap size divided by this. */
     static final int MESSAGE_HEAP_DIVISOR = 4;
+
     static final int SLOW_MESSAGE_CHECK_SECONDS = 10;
     static final int SLOW_MESSAGE_GRACE_SECONDS = 30;
     /** Minimum average rate after the grace period. */
@@ -20,17 +21,20 @@ final class RpcLimits {
      * than the client.
      */
     static final int MAX_CANCELLED_CALLS = 10_000;
+
     static final int CANCELLED_CALLS_SECONDS = 10;
     static final int MAX_STREAMS_PER_CONNECTION = 1000;
     static final int FLOW_CONTROL_WINDOW_BYTES = 16 << 20;
     /** Idle timeout for connections without calls; clients reconnect automatically. */
     static final int IDLE_CONNECTION_MINUTES = 40;
+
     static final int KEEP_ALIVE_AFTER_IDLE_SECONDS = 60;
     /**
      * Keepalive interval for clients awaiting a response: a hung server is detected after 45 s, however long the call
      * may take. SeaweedFS servers close connections that ping more often than every 20 s.
      */
     static final int CLIENT_KEEP_ALIVE_AFTER_IDLE_SECONDS = 25;
+
     static final int KEEP_ALIVE_TIMEOUT_SECONDS = 20;
     static final int MIN_CLIENT_PING_INTERVAL_SECONDS = 20;
 

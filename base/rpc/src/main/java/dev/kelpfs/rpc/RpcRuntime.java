@@ -33,6 +33,7 @@ public final class RpcRuntime implements AutoCloseable {
      * queued task.
      */
     private final ThreadPoolExecutor heavyHandlers;
+
     private final MessageMemory messages;
     private boolean isServing;
 
@@ -42,7 +43,12 @@ public final class RpcRuntime implements AutoCloseable {
         this.handlers = handlers;
         this.messages = new MessageMemory(messageBytes);
         int heavyThreads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        this.heavyHandlers = new ThreadPoolExecutor(heavyThreads, heavyThreads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+        this.heavyHandlers = new ThreadPoolExecutor(
+                heavyThreads,
+                heavyThreads,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
                 new DefaultThreadFactory("kelp-rpc-heavy", true));
         heavyHandlers.allowCoreThreadTimeOut(true);
     }

@@ -41,7 +41,10 @@ public final class RpcServer implements AutoCloseable {
      * @throws IOException if an address cannot be bound; the message includes the address
      */
     public static RpcServer start(
-            RpcRuntime runtime, RpcServerOptions options, List<? extends BindableService> services, Supplier<String> requestIds)
+            RpcRuntime runtime,
+            RpcServerOptions options,
+            List<? extends BindableService> services,
+            Supplier<String> requestIds)
             throws IOException {
         List<Server> started = new ArrayList<>();
         int port = options.addresses().get(0).getPort();
@@ -103,8 +106,12 @@ public final class RpcServer implements AutoCloseable {
     }
 
     private static Server build(
-            RpcRuntime runtime, RpcServerOptions options, ConnectionLimit connections, List<? extends BindableService> services,
-            Supplier<String> requestIds, InetSocketAddress address) {
+            RpcRuntime runtime,
+            RpcServerOptions options,
+            ConnectionLimit connections,
+            List<? extends BindableService> services,
+            Supplier<String> requestIds,
+            InetSocketAddress address) {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(runtime.loops())
                 .workerEventLoopGroup(runtime.loops())
@@ -145,8 +152,8 @@ public final class RpcServer implements AutoCloseable {
 
     private static IOException withAddress(IOException failed, InetSocketAddress address) {
         String where = address.getAddress().getHostAddress() + ":" + address.getPort();
-        BindException named = new BindException(
-                "cannot listen for gRPC on " + where + ": another server may be using the port; stop it or choose a different -port.grpc");
+        BindException named = new BindException("cannot listen for gRPC on " + where
+                + ": another server may be using the port; stop it or choose a different -port.grpc");
         named.initCause(failed);
         return named;
     }

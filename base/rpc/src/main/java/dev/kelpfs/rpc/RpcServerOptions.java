@@ -23,9 +23,14 @@ import java.util.function.ToIntFunction;
  * @param maxConnections maximum number of concurrent connections, at most three quarters of them from one address
  */
 public record RpcServerOptions(
-        List<InetSocketAddress> addresses, List<InetSocketAddress> additionalAddresses, Set<String> nonBlockingMethods,
-        Set<String> heavyMethods, Optional<Tls> tls, Optional<ServerInterceptor> interceptor,
-        ToIntFunction<String> maxMessageBytes, int maxConnections) {
+        List<InetSocketAddress> addresses,
+        List<InetSocketAddress> additionalAddresses,
+        Set<String> nonBlockingMethods,
+        Set<String> heavyMethods,
+        Optional<Tls> tls,
+        Optional<ServerInterceptor> interceptor,
+        ToIntFunction<String> maxMessageBytes,
+        int maxConnections) {
     public RpcServerOptions {
         addresses = List.copyOf(addresses);
         additionalAddresses = List.copyOf(additionalAddresses);
@@ -35,47 +40,102 @@ public record RpcServerOptions(
     }
 
     public static RpcServerOptions on(List<InetSocketAddress> addresses) {
-        return new RpcServerOptions(addresses, List.of(), Set.of(), Set.of(), Optional.empty(), Optional.empty(),
-                method -> RpcLimits.MAX_MESSAGE_BYTES, RpcLimits.MAX_CONNECTIONS);
+        return new RpcServerOptions(
+                addresses,
+                List.of(),
+                Set.of(),
+                Set.of(),
+                Optional.empty(),
+                Optional.empty(),
+                method -> RpcLimits.MAX_MESSAGE_BYTES,
+                RpcLimits.MAX_CONNECTIONS);
     }
 
     /** Returns a copy with the given methods running on the event loop. */
     public RpcServerOptions withNonBlocking(Set<String> methods) {
-        return new RpcServerOptions(addresses, additionalAddresses, methods, heavyMethods, tls, interceptor, maxMessageBytes,
+        return new RpcServerOptions(
+                addresses,
+                additionalAddresses,
+                methods,
+                heavyMethods,
+                tls,
+                interceptor,
+                maxMessageBytes,
                 maxConnections);
     }
 
     /** Returns a copy with the given methods marked as CPU-bound. */
     public RpcServerOptions withHeavy(Set<String> methods) {
-        return new RpcServerOptions(addresses, additionalAddresses, nonBlockingMethods, methods, tls, interceptor, maxMessageBytes,
+        return new RpcServerOptions(
+                addresses,
+                additionalAddresses,
+                nonBlockingMethods,
+                methods,
+                tls,
+                interceptor,
+                maxMessageBytes,
                 maxConnections);
     }
 
     public RpcServerOptions withAdditionalAddresses(List<InetSocketAddress> changed) {
-        return new RpcServerOptions(addresses, changed, nonBlockingMethods, heavyMethods, tls, interceptor, maxMessageBytes,
+        return new RpcServerOptions(
+                addresses,
+                changed,
+                nonBlockingMethods,
+                heavyMethods,
+                tls,
+                interceptor,
+                maxMessageBytes,
                 maxConnections);
     }
 
     public RpcServerOptions withTls(Optional<Tls> changed) {
-        return new RpcServerOptions(addresses, additionalAddresses, nonBlockingMethods, heavyMethods, changed, interceptor, maxMessageBytes,
+        return new RpcServerOptions(
+                addresses,
+                additionalAddresses,
+                nonBlockingMethods,
+                heavyMethods,
+                changed,
+                interceptor,
+                maxMessageBytes,
                 maxConnections);
     }
 
     /** Returns a copy with an interceptor that sees every call first. */
     public RpcServerOptions withInterceptor(ServerInterceptor first) {
-        return new RpcServerOptions(addresses, additionalAddresses, nonBlockingMethods, heavyMethods, tls, Optional.of(first),
+        return new RpcServerOptions(
+                addresses,
+                additionalAddresses,
+                nonBlockingMethods,
+                heavyMethods,
+                tls,
+                Optional.of(first),
                 maxMessageBytes,
                 maxConnections);
     }
 
     /** Returns a copy with per-method message size limits. */
     public RpcServerOptions withMaxMessageBytes(ToIntFunction<String> changed) {
-        return new RpcServerOptions(addresses, additionalAddresses, nonBlockingMethods, heavyMethods, tls, interceptor, changed,
+        return new RpcServerOptions(
+                addresses,
+                additionalAddresses,
+                nonBlockingMethods,
+                heavyMethods,
+                tls,
+                interceptor,
+                changed,
                 maxConnections);
     }
 
     RpcServerOptions withMaxConnections(int changed) {
-        return new RpcServerOptions(addresses, additionalAddresses, nonBlockingMethods, heavyMethods, tls, interceptor, maxMessageBytes,
+        return new RpcServerOptions(
+                addresses,
+                additionalAddresses,
+                nonBlockingMethods,
+                heavyMethods,
+                tls,
+                interceptor,
+                maxMessageBytes,
                 changed);
     }
 }

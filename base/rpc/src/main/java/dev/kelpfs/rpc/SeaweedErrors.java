@@ -24,7 +24,8 @@ public final class SeaweedErrors {
     private static final List<Map.Entry<Pattern, ErrorCode>> PATTERNS = List.of(
             // These two continue with free text, so they come first.
             clause("already locked by .*", ErrorCode.LOCK_HELD),
-            clause("(rpc error: code = \\w+ desc = )?(failed to find writable volumes .*|No writable volumes and no free volumes left.*)",
+            clause(
+                    "(rpc error: code = \\w+ desc = )?(failed to find writable volumes .*|No writable volumes and no free volumes left.*)",
                     ErrorCode.NO_SPACE),
             clause("no entry is found in filer store|not found <path>|<path> not found", ErrorCode.ENTRY_NOT_FOUND),
             clause("(entry|<path>) already exists", ErrorCode.ENTRY_EXISTS),
@@ -34,8 +35,10 @@ public final class SeaweedErrors {
             clause("entry name too long", ErrorCode.NAME_TOO_LONG),
             clause("read only", ErrorCode.READ_ONLY),
             clause("operation not permitted", ErrorCode.WRITE_ONCE),
-            clause("(?i)(delete )?(ec )?volume (id )?\\d+ (is )?not found( on disk)?|(receiver )?not found (ec )?volume (id )?\\d+"
-                    + "|volume not found( \\d+)?|Unknown volume id .*", ErrorCode.VOLUME_NOT_FOUND),
+            clause(
+                    "(?i)(delete )?(ec )?volume (id )?\\d+ (is )?not found( on disk)?|(receiver )?not found (ec )?volume (id )?\\d+"
+                            + "|volume not found( \\d+)?|Unknown volume id .*",
+                    ErrorCode.VOLUME_NOT_FOUND),
             clause("(?i)(ec )?volume \\d+ has no live entries.*", ErrorCode.VOLUME_EMPTY));
 
     private SeaweedErrors() {}
@@ -64,7 +67,9 @@ public final class SeaweedErrors {
     static ErrorCode classify(String message, List<String> paths) {
         String text = message;
         // Longest first, because one path may be a prefix of another.
-        for (String path : paths.stream().sorted(Comparator.comparingInt(String::length).reversed()).toList()) {
+        for (String path : paths.stream()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList()) {
             if (path.length() > 1) text = text.replace(path, MASK);
         }
         int unknownPath = text.indexOf('/');

@@ -29,7 +29,8 @@ public final class SplitService implements BindableService {
         for (MethodDescriptor<?, ?> method : first.getServiceDescriptor().getMethods()) {
             int owner = owner(parts, method);
             ServerMethodDefinition<?, ?> implementation = bound.get(owner).getMethod(method.getFullMethodName());
-            if (implementation == null) throw new IllegalArgumentException(parts.get(owner).getClass() + " belongs to a different service");
+            if (implementation == null)
+                throw new IllegalArgumentException(parts.get(owner).getClass() + " belongs to a different service");
             combined.addMethod(implementation);
         }
         definition = combined.build();
@@ -41,7 +42,8 @@ public final class SplitService implements BindableService {
         for (int i = 0; i < parts.size(); i++) {
             if (!overrides(parts.get(i).getClass(), String.valueOf(method.getBareMethodName()))) continue;
             if (owner >= 0) {
-                throw new IllegalArgumentException(method.getBareMethodName() + " is implemented by both " + parts.get(owner).getClass() + " and " + parts.get(i).getClass() + "; remove one");
+                throw new IllegalArgumentException(method.getBareMethodName() + " is implemented by both "
+                        + parts.get(owner).getClass() + " and " + parts.get(i).getClass() + "; remove one");
             }
             owner = i;
         }

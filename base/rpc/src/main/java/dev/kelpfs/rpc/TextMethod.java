@@ -30,7 +30,9 @@ public final class TextMethod {
     public TextMethod(String service, String name) {
         this.service = service;
         this.method = MethodDescriptor.newBuilder(new Text(), new Text())
-                .setFullMethodName(service + "/" + name).setType(MethodType.UNARY).build();
+                .setFullMethodName(service + "/" + name)
+                .setType(MethodType.UNARY)
+                .build();
     }
 
     private static final class Text implements MethodDescriptor.Marshaller<String> {
@@ -55,10 +57,12 @@ public final class TextMethod {
      * @param response supplies the response; must be fast
      */
     public ServerServiceDefinition bind(Supplier<String> response) {
-        return ServerServiceDefinition.builder(service).addMethod(method, ServerCalls.asyncUnaryCall((request, observer) -> {
-            observer.onNext(response.get());
-            observer.onCompleted();
-        })).build();
+        return ServerServiceDefinition.builder(service)
+                .addMethod(method, ServerCalls.asyncUnaryCall((request, observer) -> {
+                    observer.onNext(response.get());
+                    observer.onCompleted();
+                }))
+                .build();
     }
 
     /**

@@ -62,7 +62,8 @@ public final class UnaryStreamPool<Q, A> {
             }
             // The stream closed before processing the request, as all do on server shutdown. The next one shows whether
             // the server is reachable.
-            if (isNew && (stream.hasFailed() || ++attempts == MAX_NEW_STREAMS)) throw stream.end().asRuntimeException();
+            if (isNew && (stream.hasFailed() || ++attempts == MAX_NEW_STREAMS))
+                throw stream.end().asRuntimeException();
         }
     }
 
@@ -72,6 +73,7 @@ public final class UnaryStreamPool<Q, A> {
         /** The pending request's response. This field and the next are guarded by {@code this}. */
         @GuardedBy("this")
         private @Nullable CompletableFuture<Optional<A>> response;
+
         @GuardedBy("this")
         private @Nullable Status end;
 
@@ -101,12 +103,16 @@ public final class UnaryStreamPool<Q, A> {
                 throw (StatusRuntimeException) ended.getCause();
             } catch (TimeoutException timeout) {
                 call.cancel("response timed out", timeout);
-                throw Status.DEADLINE_EXCEEDED.withDescription(
-                        "no response after " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms").asRuntimeException();
+                throw Status.DEADLINE_EXCEEDED
+                        .withDescription("no response after " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms")
+                        .asRuntimeException();
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 call.cancel("interrupted", interrupted);
-                throw Status.CANCELLED.withDescription("interrupted").withCause(interrupted).asRuntimeException();
+                throw Status.CANCELLED
+                        .withDescription("interrupted")
+                        .withCause(interrupted)
+                        .asRuntimeException();
             }
         }
 
@@ -141,7 +147,9 @@ public final class UnaryStreamPool<Q, A> {
 
         /** Returns the status with which the stream closed. */
         synchronized Status end() {
-            return end == null || end.isOk() ? Status.UNAVAILABLE.withDescription("the server keeps closing streams without responding") : end;
+            return end == null || end.isOk()
+                    ? Status.UNAVAILABLE.withDescription("the server keeps closing streams without responding")
+                    : end;
         }
 
         void close() {

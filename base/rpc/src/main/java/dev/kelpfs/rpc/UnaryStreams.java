@@ -23,12 +23,18 @@ public final class UnaryStreams implements AutoCloseable {
     private final Set<Stream<?, ?>> open = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
-    private enum State { IDLE, BUSY, CLOSED }
+    private enum State {
+        IDLE,
+        BUSY,
+        CLOSED
+    }
 
     /** Returns the streaming form of a unary method, in a service whose name has the suffix {@code Streams}. */
     static <Q, A> MethodDescriptor<Q, A> method(MethodDescriptor<Q, A> unary) {
-        return unary.toBuilder().setType(MethodType.BIDI_STREAMING)
-                .setFullMethodName(unary.getServiceName() + "Streams/" + unary.getBareMethodName()).build();
+        return unary.toBuilder()
+                .setType(MethodType.BIDI_STREAMING)
+                .setFullMethodName(unary.getServiceName() + "Streams/" + unary.getBareMethodName())
+                .build();
     }
 
     /**

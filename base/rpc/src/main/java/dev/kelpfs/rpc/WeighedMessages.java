@@ -26,7 +26,8 @@ final class WeighedMessages {
     static ServerServiceDefinition of(ServerServiceDefinition service) {
         List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
         for (ServerMethodDefinition<?, ?> method : service.getMethods()) methods.add(of(method));
-        ServiceDescriptor.Builder descriptor = ServiceDescriptor.newBuilder(service.getServiceDescriptor().getName())
+        ServiceDescriptor.Builder descriptor = ServiceDescriptor.newBuilder(
+                        service.getServiceDescriptor().getName())
                 .setSchemaDescriptor(service.getServiceDescriptor().getSchemaDescriptor());
         methods.forEach(method -> descriptor.addMethod(method.getMethodDescriptor()));
         ServerServiceDefinition.Builder weighed = ServerServiceDefinition.builder(descriptor.build());
@@ -39,7 +40,9 @@ final class WeighedMessages {
         if (!(plain.getRequestMarshaller() instanceof PrototypeMarshaller<Q> requests)) return method;
         if (!(requests.getMessagePrototype() instanceof Message)) return method;
         return ServerMethodDefinition.create(
-                plain.toBuilder(new Weighing<>(requests), plain.getResponseMarshaller()).build(), method.getServerCallHandler());
+                plain.toBuilder(new Weighing<>(requests), plain.getResponseMarshaller())
+                        .build(),
+                method.getServerCallHandler());
     }
 
     private record Weighing<T>(PrototypeMarshaller<T> plain) implements Marshaller<T> {
@@ -56,7 +59,10 @@ final class WeighedMessages {
             ObjectWeight weight = new ObjectWeight(((Message) empty).getDescriptorForType());
             try {
                 boolean hasKnownLength = message instanceof KnownLength;
-                return plain.parse(hasKnownLength ? new KnownLengthWeighed(message, call, weight) : new Weighed(message, call, weight));
+                return plain.parse(
+                        hasKnownLength
+                                ? new KnownLengthWeighed(message, call, weight)
+                                : new Weighed(message, call, weight));
             } catch (RuntimeException failed) {
                 if (!call.isRejected()) throw failed;
                 // The caller has already received the error, and the handler gets no further messages.

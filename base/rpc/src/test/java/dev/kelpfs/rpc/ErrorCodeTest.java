@@ -13,8 +13,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ErrorCodeTest {
     /** Directory names that look like error messages. */
     private static final List<String> PATHS = List.of(
-            "/d", "/not found", "/a: entry already exists", "/a: filer: no entry is found in filer store", "/a: read only: b",
-            "/a: volume 3 not found", "/a: already locked by b", "/<path> not found");
+            "/d",
+            "/not found",
+            "/a: entry already exists",
+            "/a: filer: no entry is found in filer store",
+            "/a: read only: b",
+            "/a: volume 3 not found",
+            "/a: already locked by b",
+            "/<path> not found");
 
     private static ErrorCode ofSeaweedMessage(String message, String... paths) {
         return ErrorCode.of(Status.UNKNOWN.withDescription(message).asRuntimeException(), List.of(paths));
@@ -41,15 +47,21 @@ class ErrorCodeTest {
             """)
     void seaweedMessageIsClassifiedRegardlessOfPath(ErrorCode expected, String template) {
         for (String path : PATHS) {
-            assertThat(ofSeaweedMessage(template.replace("$", path), path)).as(path).isEqualTo(expected);
+            assertThat(ofSeaweedMessage(template.replace("$", path), path))
+                    .as(path)
+                    .isEqualTo(expected);
         }
     }
 
     @Test
     void pathThatIsNotInTheRequestNeverMatches() {
         for (String path : PATHS) {
-            assertThat(ofSeaweedMessage("delete /top" + path + ": connection reset", "/top")).as(path).isEqualTo(ErrorCode.OTHER);
-            assertThat(ofSeaweedMessage("list " + path + ": connection reset")).as(path).isEqualTo(ErrorCode.OTHER);
+            assertThat(ofSeaweedMessage("delete /top" + path + ": connection reset", "/top"))
+                    .as(path)
+                    .isEqualTo(ErrorCode.OTHER);
+            assertThat(ofSeaweedMessage("list " + path + ": connection reset"))
+                    .as(path)
+                    .isEqualTo(ErrorCode.OTHER);
         }
     }
 
@@ -57,7 +69,8 @@ class ErrorCodeTest {
     void trailerOverridesMessageAndIsFoundThroughCauses() {
         Status misleading = Status.UNKNOWN.withDescription("volume 3 not found");
         for (ErrorCode code : ErrorCode.values()) {
-            assertThat(ErrorCode.of(new IOException("wrapped", code.asException(misleading)))).isEqualTo(code);
+            assertThat(ErrorCode.of(new IOException("wrapped", code.asException(misleading))))
+                    .isEqualTo(code);
         }
         assertThat(ErrorCode.of(new IOException("volume 3 not found"))).isEqualTo(ErrorCode.OTHER);
     }
@@ -74,6 +87,7 @@ class ErrorCodeTest {
     void lookupErrorDistinguishesUnknownFromUnavailableVolume() {
         assertThat(SeaweedErrors.isUnknownVolume("volume id 99 not found")).isTrue();
         assertThat(SeaweedErrors.isUnknownVolume("Unknown volume id x")).isTrue();
-        assertThat(SeaweedErrors.isUnknownVolume("volume 99 is on host-not found:8080, which is down")).isFalse();
+        assertThat(SeaweedErrors.isUnknownVolume("volume 99 is on host-not found:8080, which is down"))
+                .isFalse();
     }
 }

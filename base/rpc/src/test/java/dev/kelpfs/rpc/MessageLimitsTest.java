@@ -49,8 +49,10 @@ class MessageLimitsTest {
 
     @BeforeEach
     void serve() throws IOException {
-        RpcServerOptions options = RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
-                .withMaxMessageBytes(method -> method.endsWith("/Assign") ? MAX_ASSIGN_BYTES : RpcLimits.MAX_MESSAGE_BYTES);
+        RpcServerOptions options = RpcServerOptions.on(
+                        List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
+                .withMaxMessageBytes(
+                        method -> method.endsWith("/Assign") ? MAX_ASSIGN_BYTES : RpcLimits.MAX_MESSAGE_BYTES);
         server = RpcServer.start(runtime, options, List.of(new SizeService()), () -> "");
     }
 
@@ -69,8 +71,11 @@ class MessageLimitsTest {
     }
 
     private long ping(int bytes, String compression) {
-        PingRequest request = PingRequest.newBuilder().setTarget("x".repeat(bytes)).build();
-        return (compression.isEmpty() ? calls() : calls().withCompression(compression)).ping(request).getStartTimeNs();
+        PingRequest request =
+                PingRequest.newBuilder().setTarget("x".repeat(bytes)).build();
+        return (compression.isEmpty() ? calls() : calls().withCompression(compression))
+                .ping(request)
+                .getStartTimeNs();
     }
 
     private static void assertExhausted(ThrowingCallable call, String reason) {
@@ -82,12 +87,18 @@ class MessageLimitsTest {
 
     @Test
     void enforcesPerMethodLimit() {
-        AssignRequest fits = AssignRequest.newBuilder().setCollection("x".repeat(MAX_ASSIGN_BYTES - 100)).build();
-        AssignRequest tooLarge = AssignRequest.newBuilder().setCollection("x".repeat(MAX_ASSIGN_BYTES)).build();
+        AssignRequest fits = AssignRequest.newBuilder()
+                .setCollection("x".repeat(MAX_ASSIGN_BYTES - 100))
+                .build();
+        AssignRequest tooLarge = AssignRequest.newBuilder()
+                .setCollection("x".repeat(MAX_ASSIGN_BYTES))
+                .build();
         assertThat(calls().assign(fits).getCount()).isEqualTo(MAX_ASSIGN_BYTES - 100);
         assertExhausted(() -> calls().assign(tooLarge), "master_pb.Seaweed/Assign: message exceeds the limit of 1 MiB");
         assertExhausted(() -> calls().withCompression("gzip").assign(tooLarge), "limit of 1 MiB");
-        assertThat(ping(2 * MEBIBYTE, "")).as("another method, on the same connection").isEqualTo(2 * MEBIBYTE);
+        assertThat(ping(2 * MEBIBYTE, ""))
+                .as("another method, on the same connection")
+                .isEqualTo(2 * MEBIBYTE);
     }
 
     @Test
@@ -110,31 +121,45 @@ class MessageLimitsTest {
         assertThat(lookUp(20_000, "").getVolumeIdLocationsCount()).isEqualTo(1);
         assertExhausted(() -> lookUp(500_000, ""), "shared message memory of 4 MiB");
         assertExhausted(() -> lookUp(500_000, "gzip"), "shared message memory of 4 MiB");
-        assertThat(lookUp(20_000, "gzip").getVolumeIdLocations(0).getVolumeOrFileId()).isEqualTo("20000");
+        assertThat(lookUp(20_000, "gzip").getVolumeIdLocations(0).getVolumeOrFileId())
+                .isEqualTo("20000");
     }
 
     private LookupVolumeResponse lookUp(int names, String compression) {
-        LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addAllVolumeOrFileIds(Collections.nCopies(names, "")).build();
+        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
+                .addAllVolumeOrFileIds(Collections.nCopies(names, ""))
+                .build();
         return (compression.isEmpty() ? calls() : calls().withCompression(compression)).lookupVolume(request);
     }
 
     @Test
     void excessConnectionsGetAnError() throws Exception {
-        RpcServerOptions options = RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        RpcServerOptions options =
+                RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         List<RpcChannels> connected = new ArrayList<>();
-        try (RpcServer small = RpcServer.start(runtime, options.withMaxConnections(4), List.of(new SizeService()), () -> "")) {
+        try (RpcServer small =
+                RpcServer.start(runtime, options.withMaxConnections(4), List.of(new SizeService()), () -> "")) {
             for (int i = 0; i < 4; i++) {
                 connected.add(new RpcChannels(runtime));
                 SeaweedGrpc.SeaweedBlockingStub calls = SeaweedGrpc.newBlockingStub(
-                        connected.get(i).to(new ServerAddress("127.0.0.1", 1, small.port()))).withDeadlineAfter(60, TimeUnit.SECONDS);
-                if (i < 3) assertThat(calls.assign(AssignRequest.getDefaultInstance()).getCount()).isZero();
-                else assertThatThrownBy(() -> calls.assign(AssignRequest.getDefaultInstance())).as("one address may use three quarters of the connections")
-                        .hasMessageContaining("UNAVAILABLE: this server has reached its per-address or total connection limit");
+                                connected.get(i).to(new ServerAddress("127.0.0.1", 1, small.port())))
+                        .withDeadlineAfter(60, TimeUnit.SECONDS);
+                if (i < 3)
+                    assertThat(calls.assign(AssignRequest.getDefaultInstance()).getCount())
+                            .isZero();
+                else
+                    assertThatThrownBy(() -> calls.assign(AssignRequest.getDefaultInstance()))
+                            .as("one address may use three quarters of the connections")
+                            .hasMessageContaining(
+                                    "UNAVAILABLE: this server has reached its per-address or total connection limit");
             }
             connected.get(0).close();
             SeaweedGrpc.SeaweedBlockingStub last = SeaweedGrpc.newBlockingStub(
-                    connected.get(3).to(new ServerAddress("127.0.0.1", 1, small.port()))).withDeadlineAfter(60, TimeUnit.SECONDS);
-            Await.until("the closed connection's slot is released", Await.MAX_TIMEOUT,
+                            connected.get(3).to(new ServerAddress("127.0.0.1", 1, small.port())))
+                    .withDeadlineAfter(60, TimeUnit.SECONDS);
+            Await.until(
+                    "the closed connection's slot is released",
+                    Await.MAX_TIMEOUT,
                     () -> last.assign(AssignRequest.getDefaultInstance()).getCount() == 0);
         } finally {
             connected.forEach(RpcChannels::close);
@@ -197,14 +222,18 @@ class MessageLimitsTest {
 
         @Override
         public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> observer) {
-            observer.onNext(LookupVolumeResponse.newBuilder().addVolumeIdLocations(VolumeIdLocation.newBuilder()
-                    .setVolumeOrFileId(Integer.toString(request.getVolumeOrFileIdsCount()))).build());
+            observer.onNext(LookupVolumeResponse.newBuilder()
+                    .addVolumeIdLocations(VolumeIdLocation.newBuilder()
+                            .setVolumeOrFileId(Integer.toString(request.getVolumeOrFileIdsCount())))
+                    .build());
             observer.onCompleted();
         }
 
         @Override
         public void assign(AssignRequest request, StreamObserver<AssignResponse> observer) {
-            observer.onNext(AssignResponse.newBuilder().setCount(request.getCollection().length()).build());
+            observer.onNext(AssignResponse.newBuilder()
+                    .setCount(request.getCollection().length())
+                    .build());
             observer.onCompleted();
         }
     }

@@ -21,17 +21,28 @@ class ObjectWeightTest {
     @Test
     void countsEachRepeatedElement() {
         long empty = weigh();
-        byte[] names = LookupVolumeRequest.newBuilder().addAllVolumeOrFileIds(Collections.nCopies(1000, "")).build().toByteArray();
+        byte[] names = LookupVolumeRequest.newBuilder()
+                .addAllVolumeOrFileIds(Collections.nCopies(1000, ""))
+                .build()
+                .toByteArray();
         assertThat(names).hasSize(2000);
         assertThat(weigh(names) - empty).isGreaterThan(1000 * TEXT);
-        assertThat(weigh(LookupVolumeRequest.newBuilder().addVolumeOrFileIds("a".repeat(1000)).build().toByteArray()) - empty)
+        assertThat(weigh(LookupVolumeRequest.newBuilder()
+                                .addVolumeOrFileIds("a".repeat(1000))
+                                .build()
+                                .toByteArray())
+                        - empty)
                 .isBetween(1000L, 1200L);
     }
 
     @Test
     void countsNestedMessagesAndFields() {
         VolumeListResponse.Builder nested = VolumeListResponse.newBuilder();
-        nested.getTopologyInfoBuilder().addDataCenterInfosBuilder().addRackInfosBuilder().addDataNodeInfosBuilder().setId("a");
+        nested.getTopologyInfoBuilder()
+                .addDataCenterInfosBuilder()
+                .addRackInfosBuilder()
+                .addDataNodeInfosBuilder()
+                .setId("a");
         byte[] message = nested.build().toByteArray();
         ObjectWeight weight = new ObjectWeight(VolumeListResponse.getDescriptor());
         weight.read(message, 0, message.length);
@@ -43,10 +54,24 @@ class ObjectWeightTest {
     void matchesParserOnUnusualEncodings() {
         byte name = 1 << 3 | 2;
         byte more = (byte) 0x80;
-        assertThat(weigh(name, (byte) (more | 1), more, more, more, more, (byte) 1, (byte) 'a', name, (byte) 0, name, (byte) 0))
+        assertThat(weigh(
+                        name,
+                        (byte) (more | 1),
+                        more,
+                        more,
+                        more,
+                        more,
+                        (byte) 1,
+                        (byte) 'a',
+                        name,
+                        (byte) 0,
+                        name,
+                        (byte) 0))
                 .isEqualTo(weigh(name, (byte) 1, (byte) 'a', name, (byte) 0, name, (byte) 0));
         byte numberInPlaceOfName = 1 << 3;
         byte unknown = 15 << 3;
-        assertThat(weigh(numberInPlaceOfName, (byte) 1)).isEqualTo(weigh(unknown, (byte) 1)).isGreaterThan(weigh() + 100);
+        assertThat(weigh(numberInPlaceOfName, (byte) 1))
+                .isEqualTo(weigh(unknown, (byte) 1))
+                .isGreaterThan(weigh() + 100);
     }
 }

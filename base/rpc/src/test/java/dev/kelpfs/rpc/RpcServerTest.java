@@ -37,8 +37,7 @@ import org.junit.jupiter.api.Test;
 class RpcServerTest {
     private static final String PING = "master_pb.Seaweed/Ping";
 
-    private final ExecutorService handlers =
-            Executors.newCachedThreadPool(task -> new Thread(task, "handler"));
+    private final ExecutorService handlers = Executors.newCachedThreadPool(task -> new Thread(task, "handler"));
     private final RpcRuntime runtime = RpcRuntime.start(1, handlers);
     private final RpcChannels channels = new RpcChannels(runtime);
     private final AtomicReference<String> servedBy = new AtomicReference<>("");
@@ -69,7 +68,8 @@ class RpcServerTest {
         assumeTrue(NetworkInterface.getByInetAddress(ipv6) != null, "IPv6 is not available on this host");
         RpcServerOptions options = RpcServerOptions.on(List.of(new InetSocketAddress(ipv6, 0)));
         try (RpcServer other = RpcServer.start(runtime, options, List.of(new PingService()), () -> "fresh")) {
-            assertThat(ping(channels.to(new ServerAddress("::1", 1, other.port())))).isEqualTo(7);
+            assertThat(ping(channels.to(new ServerAddress("::1", 1, other.port()))))
+                    .isEqualTo(7);
         }
     }
 
@@ -115,7 +115,11 @@ class RpcServerTest {
         for (int round = 0; round < 5; round++) {
             server.close();
             assertThatThrownBy(() -> ping(channels.to(address))).isInstanceOf(StatusRuntimeException.class);
-            server = RpcServer.start(runtime, RpcServerOptions.on(loopback(address.grpcPort())), List.of(new PingService()), () -> "fresh");
+            server = RpcServer.start(
+                    runtime,
+                    RpcServerOptions.on(loopback(address.grpcPort())),
+                    List.of(new PingService()),
+                    () -> "fresh");
             assertThat(ping(channels.to(address))).isEqualTo(7);
         }
     }
@@ -126,8 +130,12 @@ class RpcServerTest {
         channels.forget(address(server));
 
         assertThat(channels.to(address(server))).isNotSameAs(first);
-        assertThatThrownBy(() -> ping(first)).as("a caller holding the old channel can safely retry").isInstanceOfSatisfying(
-                StatusRuntimeException.class, failed -> assertThat(ConnectFailures.isUnsent(failed.getStatus())).isTrue());
+        assertThatThrownBy(() -> ping(first))
+                .as("a caller holding the old channel can safely retry")
+                .isInstanceOfSatisfying(
+                        StatusRuntimeException.class,
+                        failed -> assertThat(ConnectFailures.isUnsent(failed.getStatus()))
+                                .isTrue());
         assertThat(ping(channels.to(address(server)))).isEqualTo(7);
     }
 
@@ -137,8 +145,9 @@ class RpcServerTest {
         server.close();
 
         assertThatThrownBy(() -> ping(channels.to(gone)))
-                .isInstanceOfSatisfying(StatusRuntimeException.class, e ->
-                        assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE));
+                .isInstanceOfSatisfying(
+                        StatusRuntimeException.class,
+                        e -> assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE));
     }
 
     private String trailerOfPing(Metadata headers) {
@@ -148,17 +157,20 @@ class RpcServerTest {
                 MetadataUtils.newAttachHeadersInterceptor(headers),
                 new io.grpc.ClientInterceptor() {
                     @Override
-                    public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+                    public <Q, A> ClientCall<Q, A> interceptCall(
+                            MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
                         return new SimpleForwardingClientCall<Q, A>(next.newCall(method, options)) {
                             @Override
                             public void start(Listener<A> listener, Metadata sent) {
-                                super.start(new SimpleForwardingClientCallListener<A>(listener) {
-                                    @Override
-                                    public void onClose(Status status, Metadata trailers) {
-                                        seen.set(trailers.get(RequestIdTrailer.REQUEST_ID));
-                                        super.onClose(status, trailers);
-                                    }
-                                }, sent);
+                                super.start(
+                                        new SimpleForwardingClientCallListener<A>(listener) {
+                                            @Override
+                                            public void onClose(Status status, Metadata trailers) {
+                                                seen.set(trailers.get(RequestIdTrailer.REQUEST_ID));
+                                                super.onClose(status, trailers);
+                                            }
+                                        },
+                                        sent);
                             }
                         };
                     }

@@ -88,15 +88,20 @@ class TlsTest {
                 observer.onCompleted();
             }
         };
-        RpcServerOptions options =
-                RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))).withTls(tls);
+        RpcServerOptions options = RpcServerOptions.on(
+                        List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
+                .withTls(tls);
         return RpcServer.start(
-                runtime, options, List.of(() -> ServerInterceptors.intercept(service, new CallerRecorder())), () -> "id");
+                runtime,
+                options,
+                List.of(() -> ServerInterceptors.intercept(service, new CallerRecorder())),
+                () -> "id");
     }
 
     private final class CallerRecorder implements ServerInterceptor {
         @Override
-        public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        public <Q, A> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
             SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
             try {
                 X509Certificate shown = (X509Certificate) session.getPeerCertificates()[0];
@@ -127,7 +132,9 @@ class TlsTest {
 
     private void assertRejected(RpcServer server, Optional<Tls> tls) {
         caller.set("");
-        assertThatThrownBy(() -> ping(server, tls)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("UNAVAILABLE");
+        assertThatThrownBy(() -> ping(server, tls))
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessageContaining("UNAVAILABLE");
         assertThat(caller.get()).isEmpty();
     }
 
@@ -166,10 +173,12 @@ class TlsTest {
         try (RpcServer server = serve(tls().server("volume").grpc())) {
             port = server.port();
             assertThatThrownBy(() -> ping(server, tls().outgoingGrpc("nobody")))
-                    .satisfies(failed -> assertThat(ConnectFailures.isRefused(Status.fromThrowable(failed))).isFalse());
+                    .satisfies(failed -> assertThat(ConnectFailures.isRefused(Status.fromThrowable(failed)))
+                            .isFalse());
         }
         assertThatThrownBy(() -> ping(port, client))
-                .satisfies(failed -> assertThat(ConnectFailures.isRefused(Status.fromThrowable(failed))).isTrue());
+                .satisfies(failed -> assertThat(ConnectFailures.isRefused(Status.fromThrowable(failed)))
+                        .isTrue());
     }
 
     @Test
@@ -221,7 +230,8 @@ class TlsTest {
 
             files.put("client.key", AUTHORITY.issue("somebody").key());
             files.remove("server.crt");
-            assertThat(tls.refresh()).hasSize(2)
+            assertThat(tls.refresh())
+                    .hasSize(2)
                     .anySatisfy(problem -> assertThat(problem).contains("client.key", "does not match", "client.crt"))
                     .anySatisfy(problem -> assertThat(problem).contains("server.crt", "does not exist"));
             assertThat(callerOf(server, client)).startsWith("CN=master1 renewed");
@@ -243,8 +253,10 @@ class TlsTest {
         files.put("server.crt", "subject=whatever\n" + rsa.certificate());
         files.put("server.key", TestAuthority.pem("RSA PRIVATE KEY", inner(rsa)));
         files.put("client.crt", elliptic.certificate());
-        files.put("client.key", "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n"
-                + TestAuthority.pem("EC PRIVATE KEY", inner(elliptic)));
+        files.put(
+                "client.key",
+                "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n"
+                        + TestAuthority.pem("EC PRIVATE KEY", inner(elliptic)));
         TlsSettings tls = tls();
         try (RpcServer server = serve(tls.server("volume").grpc())) {
             assertThat(callerOf(server, tls.outgoingGrpc("master"))).startsWith("CN=ec");
@@ -298,16 +310,21 @@ class TlsTest {
     @Test
     void forbidsPlaintextWhenCaIsSet() {
         for (String without : List.of("filer", "s3")) {
-            assertThatThrownBy(() -> tls().server(without)).isInstanceOf(ConfigurationException.class)
+            assertThatThrownBy(() -> tls().server(without))
+                    .isInstanceOf(ConfigurationException.class)
                     .hasMessageContainingAll("grpc.ca", "grpc." + without + ".cert", "plaintext");
         }
-        assertThatThrownBy(() -> tls().client()).isInstanceOf(ConfigurationException.class).hasMessageContaining("grpc.client.cert");
+        assertThatThrownBy(() -> tls().client())
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("grpc.client.cert");
     }
 
     private void assertInvalid(String key, String value, String... expected) {
         String before = settings.getOrDefault(Configuration.variable(key), "");
         set(key, value);
-        assertThatThrownBy(() -> tls().server("volume")).as(key).isInstanceOf(ConfigurationException.class)
+        assertThatThrownBy(() -> tls().server("volume"))
+                .as(key)
+                .isInstanceOf(ConfigurationException.class)
                 .hasMessageContainingAll(expected);
         set(key, before);
     }

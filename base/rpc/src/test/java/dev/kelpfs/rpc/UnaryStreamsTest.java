@@ -48,9 +48,13 @@ class UnaryStreamsTest {
     @BeforeEach
     void serve() throws IOException {
         BindableService service = () -> ServerServiceDefinition.builder("master_pb.SeaweedStreams")
-                .addMethod(streams.serve(SeaweedGrpc.getPingMethod(), this::respond)).build();
-        server = RpcServer.start(runtime, RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
-                List.of(service), () -> "fresh");
+                .addMethod(streams.serve(SeaweedGrpc.getPingMethod(), this::respond))
+                .build();
+        server = RpcServer.start(
+                runtime,
+                RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
+                List.of(service),
+                () -> "fresh");
         address = new ServerAddress("127.0.0.1", 1, server.port());
     }
 
@@ -78,20 +82,29 @@ class UnaryStreamsTest {
                 return;
             }
         }
-        out.onNext(PingResponse.newBuilder().setStartTimeNs(request.getTarget().length()).build());
+        out.onNext(PingResponse.newBuilder()
+                .setStartTimeNs(request.getTarget().length())
+                .build());
         out.onCompleted();
     }
 
     private long send(String text, long timeoutSeconds) {
-        return pool.call(channels.to(address), PingRequest.newBuilder().setTarget(text).build(),
-                TimeUnit.SECONDS.toNanos(timeoutSeconds)).getStartTimeNs();
+        return pool.call(
+                        channels.to(address),
+                        PingRequest.newBuilder().setTarget(text).build(),
+                        TimeUnit.SECONDS.toNanos(timeoutSeconds))
+                .getStartTimeNs();
     }
 
     @Test
     void matchesResponsesAfterErrorsAndTimeouts() throws Exception {
         assertThat(send("one", 60)).isEqualTo(3);
-        assertThatThrownBy(() -> send("refused", 60)).isInstanceOf(StatusRuntimeException.class).hasMessage("PERMISSION_DENIED: no");
-        assertThatThrownBy(() -> send("kept", 0)).isInstanceOf(StatusRuntimeException.class).hasMessageStartingWith("DEADLINE_EXCEEDED");
+        assertThatThrownBy(() -> send("refused", 60))
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessage("PERMISSION_DENIED: no");
+        assertThatThrownBy(() -> send("kept", 0))
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessageStartingWith("DEADLINE_EXCEEDED");
         List<Future<Long>> several = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             String text = "x".repeat(i);
@@ -107,8 +120,11 @@ class UnaryStreamsTest {
         streams.close();
         server.close();
         for (int i = 0; i < 3; i++) {
-            assertThatThrownBy(() -> send("two", 60)).isInstanceOfSatisfying(StatusRuntimeException.class,
-                    failed -> assertThat(ConnectFailures.isUnconnected(failed.getStatus())).isTrue());
+            assertThatThrownBy(() -> send("two", 60))
+                    .isInstanceOfSatisfying(
+                            StatusRuntimeException.class,
+                            failed -> assertThat(ConnectFailures.isUnconnected(failed.getStatus()))
+                                    .isTrue());
         }
         assertThat(handled).containsExactly("one");
     }
@@ -117,28 +133,36 @@ class UnaryStreamsTest {
     @Test
     void replacesStreamClosedBeforeFirstRequest() throws Exception {
         AtomicInteger opened = new AtomicInteger();
-        BindableService stopping = () -> ServerServiceDefinition.builder("master_pb.SeaweedStreams").addMethod(
-                UnaryStreams.method(SeaweedGrpc.getPingMethod()), ServerCalls.asyncBidiStreamingCall(responses -> {
-                    boolean isOver = opened.incrementAndGet() % 3 != 0;
-                    if (isOver) responses.onCompleted();
-                    return new StreamObserver<PingRequest>() {
-                        @Override
-                        public void onNext(PingRequest request) {
-                            if (isOver) return;
-                            responses.onNext(PingResponse.newBuilder().setStartTimeNs(7).build());
-                            responses.onCompleted();
-                        }
+        BindableService stopping = () -> ServerServiceDefinition.builder("master_pb.SeaweedStreams")
+                .addMethod(
+                        UnaryStreams.method(SeaweedGrpc.getPingMethod()),
+                        ServerCalls.asyncBidiStreamingCall(responses -> {
+                            boolean isOver = opened.incrementAndGet() % 3 != 0;
+                            if (isOver) responses.onCompleted();
+                            return new StreamObserver<PingRequest>() {
+                                @Override
+                                public void onNext(PingRequest request) {
+                                    if (isOver) return;
+                                    responses.onNext(PingResponse.newBuilder()
+                                            .setStartTimeNs(7)
+                                            .build());
+                                    responses.onCompleted();
+                                }
 
-                        @Override
-                        public void onError(Throwable cancelled) {}
+                                @Override
+                                public void onError(Throwable cancelled) {}
 
-                        @Override
-                        public void onCompleted() {}
-                    };
-                })).build();
+                                @Override
+                                public void onCompleted() {}
+                            };
+                        }))
+                .build();
         server.close();
-        server = RpcServer.start(runtime, RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
-                List.of(stopping), () -> "fresh");
+        server = RpcServer.start(
+                runtime,
+                RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
+                List.of(stopping),
+                () -> "fresh");
         address = new ServerAddress("127.0.0.1", 1, server.port());
         assertThat(send("one", 60)).isEqualTo(7);
         assertThat(opened).hasValue(3);

@@ -25,10 +25,14 @@ public final class AccessControl {
      */
     public AccessControl(SecuritySettings settings, InstantSource clock) {
         this.whiteList = WhiteList.of(settings.whiteList());
-        this.volumeWrites = new TokenKey(settings.volumes().writeKey(), settings.volumes().writeSeconds(), clock);
-        this.volumeReads = new TokenKey(settings.volumes().readKey(), settings.volumes().readSeconds(), clock);
-        this.filerWrites = new TokenKey(settings.filers().writeKey(), settings.filers().writeSeconds(), clock);
-        this.filerReads = new TokenKey(settings.filers().readKey(), settings.filers().readSeconds(), clock);
+        this.volumeWrites =
+                new TokenKey(settings.volumes().writeKey(), settings.volumes().writeSeconds(), clock);
+        this.volumeReads =
+                new TokenKey(settings.volumes().readKey(), settings.volumes().readSeconds(), clock);
+        this.filerWrites =
+                new TokenKey(settings.filers().writeKey(), settings.filers().writeSeconds(), clock);
+        this.filerReads =
+                new TokenKey(settings.filers().readKey(), settings.filers().readSeconds(), clock);
         this.calls = new ClusterKey(settings.clusterKey(), clock);
         this.trustsNetwork = settings.trustsNetwork();
     }
@@ -60,7 +64,8 @@ public final class AccessControl {
     /** Wraps a handler so that clients not on the white list receive 401 with an empty body. */
     EventLoopHandler listed(EventLoopHandler handler) {
         return exchange -> {
-            if (whiteList.admitsAll() || whiteList.admits(exchange.request().remoteAddress().getAddress())) handler.handle(exchange);
+            if (whiteList.admitsAll()
+                    || whiteList.admits(exchange.request().remoteAddress().getAddress())) handler.handle(exchange);
             else exchange.respond(Response.of(401));
         };
     }

@@ -26,7 +26,10 @@ public final class CertificateRefresh implements AutoCloseable {
         this.settings = settings;
         this.server = settings.server(role).http();
         this.task = new PeriodicTask(
-                "reloading the certificate", Thread.ofVirtual().name("kelp-" + role + "-certificate").factory(), ticker, INTERVAL,
+                "reloading the certificate",
+                Thread.ofVirtual().name("kelp-" + role + "-certificate").factory(),
+                ticker,
+                INTERVAL,
                 this::refresh);
     }
 
@@ -54,7 +57,8 @@ public final class CertificateRefresh implements AutoCloseable {
     private void refresh() {
         List<String> now = settings.refresh();
         // A file may be briefly invalid while it is being replaced, so report each problem only once.
-        if (!now.equals(problems)) now.forEach(problem -> LOG.error("{}; continuing with the old certificate", problem));
+        if (!now.equals(problems))
+            now.forEach(problem -> LOG.error("{}; continuing with the old certificate", problem));
         problems = now;
     }
 

@@ -48,7 +48,8 @@ public final class ForwardedPorts implements AutoCloseable {
      * @throws IOException if a port cannot be bound; the message names it, and no port is left open
      */
     public static ForwardedPorts open(ServerSettings settings, ServerAddress target) throws IOException {
-        ForwardedPorts ports = new ForwardedPorts(WhiteList.of(settings.security().whiteList()), target);
+        ForwardedPorts ports =
+                new ForwardedPorts(WhiteList.of(settings.security().whiteList()), target);
         Listeners listeners = settings.listeners();
         try {
             ports.listen(listeners.bindHost(), listeners.httpPort(), ServerAddress::httpPort);
@@ -92,7 +93,8 @@ public final class ForwardedPorts implements AutoCloseable {
     }
 
     /** Blocks until a connection arrives, and returns the task that forwards it. */
-    private Runnable acceptNext(ServerSocket socket, ToIntFunction<ServerAddress> targetPort) throws InterruptedException {
+    private Runnable acceptNext(ServerSocket socket, ToIntFunction<ServerAddress> targetPort)
+            throws InterruptedException {
         try {
             Socket client = socket.accept();
             return () -> {
@@ -109,7 +111,8 @@ public final class ForwardedPorts implements AutoCloseable {
 
     private void forward(Socket client, ToIntFunction<ServerAddress> targetPort) {
         ServerAddress now = target;
-        try (client; Socket server = new Socket()) {
+        try (client;
+                Socket server = new Socket()) {
             open.add(client);
             // The client is registered first, so a later close() also closes this connection.
             if (isClosed || !whiteList.admits(client.getInetAddress())) return;

@@ -10,8 +10,9 @@ import java.util.Collection;
  * Not thread-safe.
  */
 public final class HtmlPage {
-    private static final String STYLE = "body{font-family:sans-serif;margin:2em}table{border-collapse:collapse;margin-bottom:2em}"
-            + "td,th{border:1px solid #ccc;padding:.3em .6em;text-align:left}.bad{color:#a00}";
+    private static final String STYLE =
+            "body{font-family:sans-serif;margin:2em}table{border-collapse:collapse;margin-bottom:2em}"
+                    + "td,th{border:1px solid #ccc;padding:.3em .6em;text-align:left}.bad{color:#a00}";
 
     private final StringBuilder html = new StringBuilder(4096);
     private boolean inTable;
@@ -45,9 +46,13 @@ public final class HtmlPage {
      * @param title the page title and top-level heading
      */
     public HtmlPage(String title) {
-        html.append("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>").append(escaped(title))
-                .append("</title><link rel=\"icon\" href=\"/favicon.ico\"><style>").append(STYLE).append("</style></head><body>\n<h1>")
-                .append(escaped(title)).append("</h1>\n");
+        html.append("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>")
+                .append(escaped(title))
+                .append("</title><link rel=\"icon\" href=\"/favicon.ico\"><style>")
+                .append(STYLE)
+                .append("</style></head><body>\n<h1>")
+                .append(escaped(title))
+                .append("</h1>\n");
     }
 
     public HtmlPage heading(String text) {
@@ -76,7 +81,11 @@ public final class HtmlPage {
     /** Adds a sentence that ends with a link to another server's status page. */
     public HtmlPage paragraphWithServer(String text, String address) {
         endTable();
-        html.append("<p>").append(escaped(text)).append(' ').append(link(address)).append("</p>\n");
+        html.append("<p>")
+                .append(escaped(text))
+                .append(' ')
+                .append(link(address))
+                .append("</p>\n");
         return this;
     }
 
@@ -88,7 +97,9 @@ public final class HtmlPage {
     public HtmlPage list(Collection<String> lines, int maxLines) {
         endTable();
         html.append("<ul>");
-        lines.stream().limit(maxLines).forEach(line -> html.append("<li>").append(escaped(line)).append("</li>"));
+        lines.stream()
+                .limit(maxLines)
+                .forEach(line -> html.append("<li>").append(escaped(line)).append("</li>"));
         html.append("</ul>\n");
         return lines.size() > maxLines ? paragraph("and " + (lines.size() - maxLines) + " more") : this;
     }
@@ -104,7 +115,8 @@ public final class HtmlPage {
         html.append("<table>");
         if (columns.length == 0) return this;
         html.append("<tr>");
-        for (String column : columns) html.append("<th>").append(escaped(column)).append("</th>");
+        for (String column : columns)
+            html.append("<th>").append(escaped(column)).append("</th>");
         html.append("</tr>\n");
         return this;
     }
@@ -126,23 +138,33 @@ public final class HtmlPage {
 
     /** Adds a row with a row header. */
     public HtmlPage titledRow(String title, Object value) {
-        html.append("<tr><th>").append(escaped(title)).append("</th><td>").append(escaped(String.valueOf(value))).append("</td></tr>\n");
+        html.append("<tr><th>")
+                .append(escaped(title))
+                .append("</th><td>")
+                .append(escaped(String.valueOf(value)))
+                .append("</td></tr>\n");
         return this;
     }
 
     /** Returns the finished page as a response. */
     public Response response() {
         endTable();
-        return Response.of(200).header(HttpHeaderNames.CONTENT_TYPE, "text/html; charset=utf-8").body(html + "</body></html>\n");
+        return Response.of(200)
+                .header(HttpHeaderNames.CONTENT_TYPE, "text/html; charset=utf-8")
+                .body(html + "</body></html>\n");
     }
 
     /** Escapes text for HTML, including double-quoted attributes. */
     public static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
     }
 
     private static String link(String address) {
-        return "<a href=\"" + escaped(PublicUrl.of("//", address, "/ui/index.html")) + "\">" + escaped(address) + "</a>";
+        return "<a href=\"" + escaped(PublicUrl.of("//", address, "/ui/index.html")) + "\">" + escaped(address)
+                + "</a>";
     }
 
     private HtmlPage element(String start, String text, String end) {

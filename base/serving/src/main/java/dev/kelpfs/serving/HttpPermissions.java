@@ -140,7 +140,8 @@ enum HttpPermissions {
         return routes.guarded((route, handler) -> {
             HttpPermissions permissions = BY_SERVER.getOrDefault(kind, Map.of()).get(route);
             if (permissions != null) return permissions.before(handler, access);
-            throw new IllegalStateException("route " + route + " of the " + kind + " has no access policy in HttpPermissions");
+            throw new IllegalStateException(
+                    "route " + route + " of the " + kind + " has no access policy in HttpPermissions");
         });
     }
 

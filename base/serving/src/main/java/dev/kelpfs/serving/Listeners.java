@@ -15,7 +15,12 @@ import java.util.OptionalInt;
  * @param localSocket a Unix socket that serves the same routes as the HTTP port
  */
 public record Listeners(
-        String bindHost, int httpPort, int grpcPort, String metricsHost, OptionalInt metricsPort, Optional<LocalSocket> localSocket) {
+        String bindHost,
+        int httpPort,
+        int grpcPort,
+        String metricsHost,
+        OptionalInt metricsPort,
+        Optional<LocalSocket> localSocket) {
     private static final int MAX_PORT = 65_535;
 
     public Listeners {
@@ -32,7 +37,8 @@ public record Listeners(
 
     /** Returns listeners for an HTTP port, with the gRPC port 10000 above it and no metrics port. */
     public static Listeners on(String bindHost, int httpPort) {
-        return new Listeners(bindHost, httpPort, httpPort + ServerAddress.GRPC_PORT_OFFSET, bindHost, OptionalInt.empty());
+        return new Listeners(
+                bindHost, httpPort, httpPort + ServerAddress.GRPC_PORT_OFFSET, bindHost, OptionalInt.empty());
     }
 
     /** Returns listeners on ephemeral ports, for tests and embedding. */
@@ -55,6 +61,7 @@ public record Listeners(
     }
 
     private static void check(int port, String what) {
-        if (port < 0 || port > MAX_PORT) throw new IllegalArgumentException(what + " must be between 0 and 65535, got " + port);
+        if (port < 0 || port > MAX_PORT)
+            throw new IllegalArgumentException(what + " must be between 0 and 65535, got " + port);
     }
 }

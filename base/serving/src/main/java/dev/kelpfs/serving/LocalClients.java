@@ -20,7 +20,9 @@ public final class LocalClients {
 
     public static boolean isLocal(Request request) {
         InetAddress peer = request.remoteAddress().getAddress();
-        return peer != null && peer.isLoopbackAddress() && isLoopbackName(request.header("host").orElse(""))
+        return peer != null
+                && peer.isLoopbackAddress()
+                && isLoopbackName(request.header("host").orElse(""))
                 && FORWARDING.stream().noneMatch(request.headers()::contains)
                 && ALLOWED_FETCH_SITES.contains(request.header("sec-fetch-site").orElse(""));
     }

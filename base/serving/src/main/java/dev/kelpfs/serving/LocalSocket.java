@@ -36,7 +36,8 @@ public record LocalSocket(Path path, boolean isRequired) {
     /** Deletes a stale socket file left by a killed server, but never any other file. */
     private void removeStaleSocket(Disk disk) throws IOException {
         if (!disk.exists(path)) return;
-        if (!disk.isSocket(path)) throw new IOException("cannot listen on " + path + ": the path exists and is not a socket");
+        if (!disk.isSocket(path))
+            throw new IOException("cannot listen on " + path + ": the path exists and is not a socket");
         if (isServed()) throw new IOException("cannot listen on " + path + ": another server is listening on it");
         disk.delete(path);
     }

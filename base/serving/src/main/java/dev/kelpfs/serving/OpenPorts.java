@@ -22,7 +22,12 @@ final class OpenPorts {
      * @param grpcPort the bound gRPC port
      * @param isGrpcClosed whether gRPC requires client certificates, or there is no gRPC port
      */
-    static List<String> of(String kind, List<InetSocketAddress> listening, int httpPort, int grpcPort, SecuritySettings security,
+    static List<String> of(
+            String kind,
+            List<InetSocketAddress> listening,
+            int httpPort,
+            int grpcPort,
+            SecuritySettings security,
             boolean isGrpcClosed) {
         if (listening.stream().allMatch(each -> each.getAddress().isLoopbackAddress())) return List.of();
         List<String> open = new ArrayList<>();
@@ -33,22 +38,27 @@ final class OpenPorts {
             }
             case "volume server" -> {
                 if (!hasList && security.volumes().writeKey().isEmpty()) {
-                    open.add(line(httpPort, "can replace and delete files", "jwt.signing.key in security.toml, or " + LIST));
+                    open.add(line(
+                            httpPort, "can replace and delete files", "jwt.signing.key in security.toml, or " + LIST));
                 }
             }
             case "filer" -> {
                 boolean writable = security.filers().writeKey().isEmpty();
                 if (writable || security.filers().readKey().isEmpty()) {
-                    open.add(line(httpPort, "can read " + (writable ? "and modify " : "") + "all files, including those in buckets",
+                    open.add(line(
+                            httpPort,
+                            "can read " + (writable ? "and modify " : "") + "all files, including those in buckets",
                             "jwt.filer_signing.key and jwt.filer_signing.read.key in security.toml"));
                 }
             }
-            default -> { }
+            default -> {}
         }
         // Ports left open by grpc.trustNetwork get a separate warning.
         boolean checksCallers = hasList || !security.clusterKey().isEmpty() || security.trustsNetwork();
         if (!isGrpcClosed && !checksCallers) {
-            open.add(line(grpcPort, "can administer this " + kind,
+            open.add(line(
+                    grpcPort,
+                    "can administer this " + kind,
                     "certificates or any JWT key in security.toml, or " + LIST));
         }
         return open;

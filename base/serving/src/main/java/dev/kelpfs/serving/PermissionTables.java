@@ -34,7 +34,10 @@ public final class PermissionTables {
         RpcPermissions.table().forEach((name, row) -> {
             int slash = name.indexOf('/');
             services.computeIfAbsent(name.substring(0, slash), first -> new ArrayList<>())
-                    .add(new Rpc(name.substring(slash + 1), row.callers() == RpcPermissions.LISTED, row.callers() == RpcPermissions.ALWAYS_KNOWN,
+                    .add(new Rpc(
+                            name.substring(slash + 1),
+                            row.callers() == RpcPermissions.LISTED,
+                            row.callers() == RpcPermissions.ALWAYS_KNOWN,
                             row.maxMessageBytes()));
         });
         return services;

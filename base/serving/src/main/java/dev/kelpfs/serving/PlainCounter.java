@@ -45,8 +45,10 @@ public final class PlainCounter implements Collector {
     @Override
     public MetricSnapshot collect() {
         UnknownSnapshot.Builder snapshot = UnknownSnapshot.builder().name(name).help(help);
-        counts.forEach((labels, count) ->
-                snapshot.dataPoint(UnknownDataPointSnapshot.builder().labels(labels).value((double) count.sum()).build()));
+        counts.forEach((labels, count) -> snapshot.dataPoint(UnknownDataPointSnapshot.builder()
+                .labels(labels)
+                .value((double) count.sum())
+                .build()));
         return snapshot.build();
     }
 }

@@ -13,6 +13,7 @@ import dev.kelpfs.http.Response;
 public record RequestIdHeader(RequestIds ids, String exceptBelow) implements ExchangeObserver {
     @Override
     public void responding(Request request, Response response) {
-        if (exceptBelow.isEmpty() || !request.path().startsWith(exceptBelow)) response.header(RequestIds.HEADER, ids.next());
+        if (exceptBelow.isEmpty() || !request.path().startsWith(exceptBelow))
+            response.header(RequestIds.HEADER, ids.next());
     }
 }

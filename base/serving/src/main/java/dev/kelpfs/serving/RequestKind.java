@@ -2,7 +2,13 @@ package dev.kelpfs.serving;
 
 /** The metric label for a request: its method, or a catch-all value for unknown methods. */
 public enum RequestKind {
-    GET, HEAD, POST, PUT, DELETE, OPTIONS, INVALID;
+    GET,
+    HEAD,
+    POST,
+    PUT,
+    DELETE,
+    OPTIONS,
+    INVALID;
 
     public static RequestKind of(String method) {
         return switch (method) {

@@ -17,6 +17,7 @@ public final class RequestMetrics {
     private static final int STATUS_CODES = 600;
     /** Status recorded for requests whose client disconnected before the response. */
     private static final int CLIENT_CLOSED_REQUEST = 499;
+
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Counter requests;
@@ -31,11 +32,20 @@ public final class RequestMetrics {
      * @param prefix the metric name prefix; each prefix can be registered only once
      */
     public RequestMetrics(PrometheusRegistry registry, String prefix) {
-        requests = Counter.builder().name(prefix + "request_total").help("completed requests").withoutExemplars()
-                .labelNames("type", "code").register(registry);
-        seconds = Histogram.builder().name(prefix + "request_seconds").help("request latency from receiving the headers to sending the response")
-                .classicOnly().classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS)
-                .withoutExemplars().labelNames("type").register(registry);
+        requests = Counter.builder()
+                .name(prefix + "request_total")
+                .help("completed requests")
+                .withoutExemplars()
+                .labelNames("type", "code")
+                .register(registry);
+        seconds = Histogram.builder()
+                .name(prefix + "request_seconds")
+                .help("request latency from receiving the headers to sending the response")
+                .classicOnly()
+                .classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS)
+                .withoutExemplars()
+                .labelNames("type")
+                .register(registry);
         for (RequestKind kind : RequestKind.values()) secondsByKind[kind.ordinal()] = seconds.labelValues(kind.name());
     }
 
@@ -51,7 +61,8 @@ public final class RequestMetrics {
      */
     public void completed(RequestKind kind, int responseStatus, long nanos) {
         secondsByKind[kind.ordinal()].observe(nanos / NANOS_PER_SECOND);
-        series(kind, responseStatus == 0 ? CLIENT_CLOSED_REQUEST : responseStatus).inc();
+        series(kind, responseStatus == 0 ? CLIENT_CLOSED_REQUEST : responseStatus)
+                .inc();
     }
 
     /** Returns the total number of requests recorded so far. */

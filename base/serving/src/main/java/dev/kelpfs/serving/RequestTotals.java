@@ -27,6 +27,7 @@ public record RequestTotals(String process, double reads, double writes, double 
      * also serve calls from them.
      */
     private static final List<String> FRONTEND_PREFIXES = List.of("SeaweedFS_s3_", "SeaweedFS_filer_");
+
     private static final List<String> BACKEND_PREFIXES = List.of("SeaweedFS_volumeServer_");
     private static final int SERVER_ERROR = 500;
 
@@ -42,7 +43,8 @@ public record RequestTotals(String process, double reads, double writes, double 
     private static RequestTotals count(String process, PrometheusRegistry registry, List<String> prefixes) {
         double[] sums = new double[3];
         Map<Double, Double> times = new TreeMap<>();
-        for (MetricSnapshot metric : registry.scrape(name -> prefixes.stream().anyMatch(prefix -> name.startsWith(prefix + "request")))) {
+        for (MetricSnapshot metric :
+                registry.scrape(name -> prefixes.stream().anyMatch(prefix -> name.startsWith(prefix + "request")))) {
             if (metric instanceof CounterSnapshot counter) {
                 counter.getDataPoints().forEach(point -> add(sums, point.getLabels(), point.getValue()));
             } else if (metric instanceof HistogramSnapshot histogram) {
@@ -66,8 +68,10 @@ public record RequestTotals(String process, double reads, double writes, double 
     }
 
     String text() {
-        return process + " " + reads + " " + writes + " " + errors + times.entrySet().stream()
-                .map(time -> "\n" + time.getKey() + " " + time.getValue()).collect(Collectors.joining());
+        return process + " " + reads + " " + writes + " " + errors
+                + times.entrySet().stream()
+                        .map(time -> "\n" + time.getKey() + " " + time.getValue())
+                        .collect(Collectors.joining());
     }
 
     /**
@@ -77,11 +81,19 @@ public record RequestTotals(String process, double reads, double writes, double 
      */
     static RequestTotals parse(String text) {
         List<String[]> lines = text.lines().map(line -> line.split(" ")).toList();
-        if (lines.isEmpty() || lines.getFirst().length != 4 || lines.stream().skip(1).anyMatch(line -> line.length != 2)) {
+        if (lines.isEmpty()
+                || lines.getFirst().length != 4
+                || lines.stream().skip(1).anyMatch(line -> line.length != 2)) {
             throw new IllegalArgumentException("malformed request totals");
         }
         String[] first = lines.getFirst();
-        return new RequestTotals(first[0], Double.parseDouble(first[1]), Double.parseDouble(first[2]), Double.parseDouble(first[3]),
-                lines.stream().skip(1).collect(Collectors.toMap(line -> Double.valueOf(line[0]), line -> Double.valueOf(line[1]))));
+        return new RequestTotals(
+                first[0],
+                Double.parseDouble(first[1]),
+                Double.parseDouble(first[2]),
+                Double.parseDouble(first[3]),
+                lines.stream()
+                        .skip(1)
+                        .collect(Collectors.toMap(line -> Double.valueOf(line[0]), line -> Double.valueOf(line[1]))));
     }
 }

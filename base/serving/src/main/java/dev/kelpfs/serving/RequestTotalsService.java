@@ -12,7 +12,11 @@ public final class RequestTotalsService implements BindableService {
     private static final TextMethod READ = new TextMethod("kelp_pb.Requests", "Read");
     /** Identifies this process on its host. */
     private static final String PROCESS = ProcessHandle.current().pid() + "-"
-            + ProcessHandle.current().info().startInstant().map(start -> Long.toString(start.toEpochMilli())).orElse("0");
+            + ProcessHandle.current()
+                    .info()
+                    .startInstant()
+                    .map(start -> Long.toString(start.toEpochMilli()))
+                    .orElse("0");
 
     private final String process;
     private final PrometheusRegistry registry;

@@ -22,13 +22,19 @@ public record ResourceFile(String path, String type, int maxAgeSeconds) {
      */
     public void addTo(Routes.Builder routes, Class<?> owner, String resource) {
         byte[] content = read(owner, resource);
-        routes.get(path, exchange -> exchange.respond(
-                Response.of(200).header("Content-Type", type).header("Cache-Control", "max-age=" + maxAgeSeconds).body(content)));
+        routes.get(
+                path,
+                exchange -> exchange.respond(Response.of(200)
+                        .header("Content-Type", type)
+                        .header("Cache-Control", "max-age=" + maxAgeSeconds)
+                        .body(content)));
     }
 
     private static byte[] read(Class<?> owner, String resource) {
         try (InputStream in = owner.getResourceAsStream(resource)) {
-            if (in == null) throw new IllegalStateException("resource " + resource + " of " + owner.getPackageName() + " is missing from the build");
+            if (in == null)
+                throw new IllegalStateException(
+                        "resource " + resource + " of " + owner.getPackageName() + " is missing from the build");
             return in.readAllBytes();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

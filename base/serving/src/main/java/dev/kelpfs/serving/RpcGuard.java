@@ -39,18 +39,21 @@ final class RpcGuard implements ServerInterceptor {
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         Status denial = access.isOpen() ? null : denial(call, headers);
         if (denial == null) return next.startCall(call, headers);
         log(call, denial);
         call.close(denial, new Metadata());
-        return new ServerCall.Listener<>() { };
+        return new ServerCall.Listener<>() {};
     }
 
     private @Nullable Status denial(ServerCall<?, ?> call, Metadata headers) {
         InetAddress address = address(call);
-        boolean isListed = access.whiteList().admitsAll() || (address != null && access.whiteList().admits(address));
-        RpcPermissions callers = RpcPermissions.of(call.getMethodDescriptor().getFullMethodName()).callers();
+        boolean isListed = access.whiteList().admitsAll()
+                || (address != null && access.whiteList().admits(address));
+        RpcPermissions callers = RpcPermissions.of(call.getMethodDescriptor().getFullMethodName())
+                .callers();
         boolean isAuthenticated = hasCertificate(call) || access.calls().admits(CallToken.of(headers));
         if (access.trustsNetwork()) {
             if (callers == RpcPermissions.KNOWN || (callers == RpcPermissions.LISTED && isListed)) return null;
@@ -60,17 +63,23 @@ final class RpcGuard implements ServerInterceptor {
         }
         if (!isListed) return unlisted(call);
         if (!access.whiteList().admitsAll() || isAuthenticated) return null;
-        return Status.UNAUTHENTICATED.withDescription("authentication required; use the same jwt keys in security.toml as this server, present a" + " certificate, or add the caller's address to the server's white list;" + " for SeaweedFS servers and clients, set trustNetwork = true under [grpc] on the Kelp servers");
+        return Status.UNAUTHENTICATED.withDescription(
+                "authentication required; use the same jwt keys in security.toml as this server, present a"
+                        + " certificate, or add the caller's address to the server's white list;"
+                        + " for SeaweedFS servers and clients, set trustNetwork = true under [grpc] on the Kelp servers");
     }
 
     private static Status unlisted(ServerCall<?, ?> call) {
         InetAddress address = address(call);
         String caller = address == null ? "the caller" : address.getHostAddress();
-        return Status.PERMISSION_DENIED.withDescription(caller + " is not on the server's white list (guard.white_list, -whiteList)");
+        return Status.PERMISSION_DENIED.withDescription(
+                caller + " is not on the server's white list (guard.white_list, -whiteList)");
     }
 
     private static @Nullable InetAddress address(ServerCall<?, ?> call) {
-        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress peer ? peer.getAddress() : null;
+        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress peer
+                ? peer.getAddress()
+                : null;
     }
 
     private static boolean hasCertificate(ServerCall<?, ?> call) {
@@ -88,7 +97,10 @@ final class RpcGuard implements ServerInterceptor {
         long now = ticker.nanos();
         long next = nextLogNanos.get();
         if (now - next < 0 || !nextLogNanos.compareAndSet(next, now + LOG_INTERVAL_NANOS)) return;
-        LOG.warn("{} from {} was denied: {}", call.getMethodDescriptor().getFullMethodName(),
-                call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), denial.getDescription());
+        LOG.warn(
+                "{} from {} was denied: {}",
+                call.getMethodDescriptor().getFullMethodName(),
+                call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
+                denial.getDescription());
     }
 }

@@ -201,8 +201,10 @@ enum RpcPermissions {
         for (String line : TABLE.split("\n")) {
             if (line.startsWith(" ")) {
                 List<String> words = List.of(line.strip().split(" "));
-                int bytes = words.contains("record") ? RECORD_BYTES : words.contains("large") ? LARGE_BYTES : DEFAULT_BYTES;
-                RpcPermissions callers = words.contains("listed") ? LISTED : words.contains("always") ? ALWAYS_KNOWN : KNOWN;
+                int bytes =
+                        words.contains("record") ? RECORD_BYTES : words.contains("large") ? LARGE_BYTES : DEFAULT_BYTES;
+                RpcPermissions callers =
+                        words.contains("listed") ? LISTED : words.contains("always") ? ALWAYS_KNOWN : KNOWN;
                 methods.put(service + "/" + words.getFirst(), new Method(callers, bytes));
             } else {
                 service = line;

@@ -20,12 +20,19 @@ import java.util.stream.Stream;
  *     read
  */
 public record SecuritySettings(
-        TokenSettings volumes, TokenSettings filers, List<String> whiteList, boolean trustsNetwork, List<String> origins) {
+        TokenSettings volumes,
+        TokenSettings filers,
+        List<String> whiteList,
+        boolean trustsNetwork,
+        List<String> origins) {
     /** The configuration keys for these settings. */
     public static final List<KnownKey> KEYS = Stream.of(
-                    KnownKey.read("jwt.signing", "key", "read.key", "expires_after_seconds", "read.expires_after_seconds"),
-                    KnownKey.read("guard", "white_list"), KnownKey.read("grpc", "trustNetwork"))
-            .flatMap(List::stream).toList();
+                    KnownKey.read(
+                            "jwt.signing", "key", "read.key", "expires_after_seconds", "read.expires_after_seconds"),
+                    KnownKey.read("guard", "white_list"),
+                    KnownKey.read("grpc", "trustNetwork"))
+            .flatMap(List::stream)
+            .toList();
 
     /** No token keys and no white list. */
     public static final SecuritySettings OPEN = new SecuritySettings(TokenSettings.NONE, TokenSettings.NONE, List.of());
@@ -66,7 +73,8 @@ public record SecuritySettings(
                 seconds(configuration, section + ".read.expires_after_seconds", TokenSettings.READ_SECONDS));
     }
 
-    private static int seconds(Configuration configuration, String key, int defaultValue) throws ConfigurationException {
+    private static int seconds(Configuration configuration, String key, int defaultValue)
+            throws ConfigurationException {
         return (int) Math.clamp(configuration.integer(key, defaultValue), 0L, Integer.MAX_VALUE);
     }
 

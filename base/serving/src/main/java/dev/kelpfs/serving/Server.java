@@ -53,7 +53,8 @@ public final class Server implements AutoCloseable {
      *     nothing is left running
      * @throws IllegalArgumentException if a setting is invalid, such as a white list entry
      */
-    public static Server start(String kind, ServerSettings settings, ServerEnvironment environment, Wiring wiring) throws IOException {
+    public static Server start(String kind, ServerSettings settings, ServerEnvironment environment, Wiring wiring)
+            throws IOException {
         ServerBuilder server = new ServerBuilder(kind, settings, environment);
         boolean complete = false;
         try {
@@ -65,10 +66,21 @@ public final class Server implements AutoCloseable {
         ServerAddress address = server.address();
         String host = settings.listeners().bindHost();
         boolean hasGrpc = server.ports.containsKey(ServerBuilder.GRPC);
-        LOG.info("{} {} listening on {}, {} port {}{}", kind, address, host.isEmpty() ? "all interfaces" : host, server.protocol(),
-                address.httpPort(), hasGrpc ? ", gRPC port " + address.grpcPort() : "");
-        List<String> open = OpenPorts.of(kind, ListenAddresses.of(host, address.httpPort()), address.httpPort(), address.grpcPort(),
-                settings.security(), !hasGrpc || environment.tls().grpc().isPresent());
+        LOG.info(
+                "{} {} listening on {}, {} port {}{}",
+                kind,
+                address,
+                host.isEmpty() ? "all interfaces" : host,
+                server.protocol(),
+                address.httpPort(),
+                hasGrpc ? ", gRPC port " + address.grpcPort() : "");
+        List<String> open = OpenPorts.of(
+                kind,
+                ListenAddresses.of(host, address.httpPort()),
+                address.httpPort(),
+                address.grpcPort(),
+                settings.security(),
+                !hasGrpc || environment.tls().grpc().isPresent());
         for (String port : open) LOG.warn(port);
         return new Server(kind, server);
     }

@@ -37,6 +37,7 @@ import java.util.function.UnaryOperator;
 public final class ServerBuilder {
     /** Port names for {@link Server#port}. */
     static final String METRICS = "metrics";
+
     static final String GRPC = "grpc";
     private static final int MAX_PORT = 65_535;
 
@@ -60,6 +61,7 @@ public final class ServerBuilder {
     final StopDeadline stop;
     /** Components whose ownership passes to the running server. */
     final Deque<AutoCloseable> components = new ArrayDeque<>();
+
     final Map<String, Integer> ports = new HashMap<>();
     final List<Runnable> onLeave = new ArrayList<>();
     final List<Runnable> onReload = new ArrayList<>();
@@ -73,10 +75,14 @@ public final class ServerBuilder {
         this.access = new AccessControl(settings.security(), environment.clock());
         this.requestIds = new RequestIds(environment.clock(), environment.random());
         this.channels = addPart(new RpcChannels(environment.rpc(), clientTls()));
-        this.threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("kelp-" + kind.replace(' ', '-') + "-", 0).factory());
+        this.threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual()
+                .name("kelp-" + kind.replace(' ', '-') + "-", 0)
+                .factory());
         addPart(threads::shutdownNow);
         this.address = new ServerAddress(
-                settings.ip(), portOrAny(settings.listeners().httpPort()), portOrAny(settings.listeners().grpcPort()));
+                settings.ip(),
+                portOrAny(settings.listeners().httpPort()),
+                portOrAny(settings.listeners().grpcPort()));
     }
 
     /** Substitutes a placeholder for a port that is unknown until it is bound. */
@@ -233,10 +239,14 @@ public final class ServerBuilder {
             HttpServer http = listenHttp(listeners.bindHost(), each);
             ports.put(each.name, http.port());
             if (!each.name.isEmpty()) continue;
-            if (listeners.localSocket().isPresent()) listeners.localSocket().get().open(http, environment.disk());
+            if (listeners.localSocket().isPresent())
+                listeners.localSocket().get().open(http, environment.disk());
         }
         if (listeners.metricsPort().isPresent()) {
-            ports.put(METRICS, listenMetrics(listeners.metricsHost(), listeners.metricsPort().getAsInt()));
+            ports.put(
+                    METRICS,
+                    listenMetrics(
+                            listeners.metricsHost(), listeners.metricsPort().getAsInt()));
         }
         int port = ports.getOrDefault("", address.httpPort());
         int defaultGrpcPort = Math.min(port + ServerAddress.GRPC_PORT_OFFSET, MAX_PORT);
@@ -256,9 +266,13 @@ public final class ServerBuilder {
                 .withInterceptor(new RpcGuard(access, environment.ticker()))
                 .withMaxMessageBytes(RpcPermissions::maxMessageBytes);
         for (BindableService service : services) {
-            service.bindService().getMethods().forEach(method -> RpcPermissions.of(method.getMethodDescriptor().getFullMethodName()));
+            service.bindService()
+                    .getMethods()
+                    .forEach(method ->
+                            RpcPermissions.of(method.getMethodDescriptor().getFullMethodName()));
         }
-        RpcServer started = RpcServer.start(environment.rpc(), options, services, () -> requestIds.next().toString());
+        RpcServer started = RpcServer.start(
+                environment.rpc(), options, services, () -> requestIds.next().toString());
         addPart(() -> started.close(stop.remaining()));
         return started.port();
     }
@@ -271,14 +285,17 @@ public final class ServerBuilder {
                 .withTls(environment.tls().http())
                 .withObserver(new RequestIdHeader(requestIds, ""))
                 .withAllowedOrigins(settings.security().origins()::contains);
-        return closeOnStop(HttpServer.start(environment.http(), port.options.apply(options), access.guarded(kind, port.routes)));
+        return closeOnStop(
+                HttpServer.start(environment.http(), port.options.apply(options), access.guarded(kind, port.routes)));
     }
 
     private int listenMetrics(String host, int port) throws IOException {
         Routes routes = Routes.builder()
                 .get("/metrics", EventLoopHandler.blocking(new PrometheusHandler(environment.metrics())))
                 .build();
-        return closeOnStop(HttpServer.start(environment.http(), HttpServerOptions.on(ListenAddresses.of(host, port)), routes)).port();
+        return closeOnStop(HttpServer.start(
+                        environment.http(), HttpServerOptions.on(ListenAddresses.of(host, port)), routes))
+                .port();
     }
 
     private HttpServer closeOnStop(HttpServer started) {

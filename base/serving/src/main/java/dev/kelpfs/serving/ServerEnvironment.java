@@ -36,15 +36,28 @@ public record ServerEnvironment(
         Consumer<String> fatal) {
     /** Creates an environment for servers that were not started from the command line. */
     public ServerEnvironment(
-            InstantSource clock, Ticker ticker, RandomGenerator random, Disk disk, HttpRuntime http, RpcRuntime rpc,
-            PrometheusRegistry metrics, ServerTls tls, Consumer<String> fatal) {
+            InstantSource clock,
+            Ticker ticker,
+            RandomGenerator random,
+            Disk disk,
+            HttpRuntime http,
+            RpcRuntime rpc,
+            PrometheusRegistry metrics,
+            ServerTls tls,
+            Consumer<String> fatal) {
         this(clock, ticker, random, disk, http, rpc, metrics, tls, ProcessFlags.NONE, fatal);
     }
 
     /** Creates an environment without TLS. */
     public ServerEnvironment(
-            InstantSource clock, Ticker ticker, RandomGenerator random, Disk disk, HttpRuntime http, RpcRuntime rpc,
-            PrometheusRegistry metrics, Consumer<String> fatal) {
+            InstantSource clock,
+            Ticker ticker,
+            RandomGenerator random,
+            Disk disk,
+            HttpRuntime http,
+            RpcRuntime rpc,
+            PrometheusRegistry metrics,
+            Consumer<String> fatal) {
         this(clock, ticker, random, disk, http, rpc, metrics, ServerTls.NONE, fatal);
     }
 

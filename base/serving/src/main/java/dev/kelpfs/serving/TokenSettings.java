@@ -17,7 +17,8 @@ public record TokenSettings(String writeKey, int writeSeconds, String readKey, i
 
     public TokenSettings {
         if (writeSeconds < 0 || readSeconds < 0) {
-            throw new IllegalArgumentException("expires_after_seconds must not be negative, got " + writeSeconds + " for writes and " + readSeconds + " for reads");
+            throw new IllegalArgumentException("expires_after_seconds must not be negative, got " + writeSeconds
+                    + " for writes and " + readSeconds + " for reads");
         }
     }
 
@@ -29,7 +30,7 @@ public record TokenSettings(String writeKey, int writeSeconds, String readKey, i
     /** Shows whether keys are set, but not their values. */
     @Override
     public String toString() {
-        return "TokenSettings[writeKey " + (writeKey.isEmpty() ? "unset" : "set")
-                + ", readKey " + (readKey.isEmpty() ? "unset" : "set") + "]";
+        return "TokenSettings[writeKey " + (writeKey.isEmpty() ? "unset" : "set") + ", readKey "
+                + (readKey.isEmpty() ? "unset" : "set") + "]";
     }
 }

@@ -22,8 +22,13 @@ public final class TrustedProxies {
     private static final Logger LOG = LoggerFactory.getLogger(TrustedProxies.class);
     private static final AsciiString FORWARDED_FOR = AsciiString.cached("x-forwarded-for");
     private static final AsciiString REAL_IP = AsciiString.cached("x-real-ip");
-    private static final List<AsciiString> HEADERS = List.of(FORWARDED_FOR, REAL_IP, AsciiString.cached("x-forwarded-host"),
-            AsciiString.cached("x-forwarded-port"), AsciiString.cached("x-forwarded-prefix"), AsciiString.cached("x-forwarded-proto"),
+    private static final List<AsciiString> HEADERS = List.of(
+            FORWARDED_FOR,
+            REAL_IP,
+            AsciiString.cached("x-forwarded-host"),
+            AsciiString.cached("x-forwarded-port"),
+            AsciiString.cached("x-forwarded-prefix"),
+            AsciiString.cached("x-forwarded-proto"),
             AsciiString.cached("forwarded"));
 
     private final Optional<WhiteList> networks;
@@ -40,11 +45,13 @@ public final class TrustedProxies {
      * @throws IllegalArgumentException if an entry is neither
      */
     public static TrustedProxies of(String list) {
-        return new TrustedProxies(list.isBlank() ? Optional.empty() : Optional.of(WhiteList.of(Arrays.asList(list.split(",")))));
+        return new TrustedProxies(
+                list.isBlank() ? Optional.empty() : Optional.of(WhiteList.of(Arrays.asList(list.split(",")))));
     }
 
     private boolean isTrusted(InetAddress address) {
-        return address.isLoopbackAddress() || (networks.isPresent() && networks.get().admits(address));
+        return address.isLoopbackAddress()
+                || (networks.isPresent() && networks.get().admits(address));
     }
 
     /**
@@ -64,7 +71,10 @@ public final class TrustedProxies {
         }
         HEADERS.forEach(headers::remove);
         if (isReported.compareAndSet(false, true)) {
-            LOG.warn("ignoring forwarding headers such as X-Forwarded-For from {}, which is not a trusted proxy;" + " this warning is logged only once", peer.getHostAddress());
+            LOG.warn(
+                    "ignoring forwarding headers such as X-Forwarded-For from {}, which is not a trusted proxy;"
+                            + " this warning is logged only once",
+                    peer.getHostAddress());
         }
     }
 
@@ -76,7 +86,9 @@ public final class TrustedProxies {
     }
 
     private Optional<InetAddress> client(HttpHeaders headers) {
-        List<String> path = headers.getAll(FORWARDED_FOR).stream().flatMap(value -> Arrays.stream(value.split(","))).toList();
+        List<String> path = headers.getAll(FORWARDED_FOR).stream()
+                .flatMap(value -> Arrays.stream(value.split(",")))
+                .toList();
         if (path.isEmpty()) path = headers.getAll(REAL_IP);
         Optional<InetAddress> found = Optional.empty();
         for (String each : path.reversed()) {
@@ -90,7 +102,8 @@ public final class TrustedProxies {
 
     /** Parses an address, stripping the port that some proxies append. */
     private static Optional<InetAddress> address(String text) {
-        String bare = text.startsWith("[") ? text.replaceFirst("^\\[([^]]*)].*", "$1")
+        String bare = text.startsWith("[")
+                ? text.replaceFirst("^\\[([^]]*)].*", "$1")
                 : text.indexOf(':') == text.lastIndexOf(':') ? text.replaceFirst(":.*", "") : text;
         try {
             return Optional.of(InetAddress.ofLiteral(bare));

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 class ForwardedPortsTest {
     @Test
     void forwardsConnectionsUntilClosed() throws Exception {
-        try (PortPair own = PortPair.reserve(); ServerSocket http = listen(); ServerSocket grpc = listen()) {
+        try (PortPair own = PortPair.reserve();
+                ServerSocket http = listen();
+                ServerSocket grpc = listen()) {
             ServerAddress target = new ServerAddress("127.0.0.1", http.getLocalPort(), grpc.getLocalPort());
             ServerSettings settings = new ServerSettings("127.0.0.1", Listeners.on("127.0.0.1", own.http()));
             try (ForwardedPorts ports = ForwardedPorts.open(settings, target)) {
@@ -32,11 +34,13 @@ class ForwardedPortsTest {
 
     @Test
     void rejectsClientsNotOnWhiteList() throws Exception {
-        try (PortPair own = PortPair.reserve(); ServerSocket http = listen()) {
+        try (PortPair own = PortPair.reserve();
+                ServerSocket http = listen()) {
             ServerAddress target = new ServerAddress("127.0.0.1", http.getLocalPort(), http.getLocalPort());
             ServerSettings settings = new ServerSettings("127.0.0.1", Listeners.on("127.0.0.1", own.http()))
                     .withSecurity(SecuritySettings.OPEN.withWhiteList("10.0.0.1"));
-            try (ForwardedPorts ports = ForwardedPorts.open(settings, target); Socket client = new Socket("127.0.0.1", own.http())) {
+            try (ForwardedPorts ports = ForwardedPorts.open(settings, target);
+                    Socket client = new Socket("127.0.0.1", own.http())) {
                 assertThat(client.getInputStream().read()).isEqualTo(-1);
                 ports.setTarget(target);
             }

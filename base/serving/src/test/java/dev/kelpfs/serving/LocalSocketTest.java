@@ -47,19 +47,35 @@ class LocalSocketTest {
 
     private Server start(Path socket, boolean isRequired) throws IOException {
         ServerEnvironment environment = new ServerEnvironment(
-                InstantSource.system(), Ticker.system(), new SecureRandom(), RealDisk.create(), http, rpc, new PrometheusRegistry(),
-                _ -> { });
+                InstantSource.system(),
+                Ticker.system(),
+                new SecureRandom(),
+                RealDisk.create(),
+                http,
+                rpc,
+                new PrometheusRegistry(),
+                _ -> {});
         Listeners listeners = Listeners.anywhere(HOST).withLocalSocket(new LocalSocket(socket, isRequired));
         return Server.start("master", new ServerSettings(HOST, listeners), environment, server -> {
-            server.http(Routes.builder().get("/readyz", exchange -> exchange.respond(
-                    Response.json(200, "\"" + exchange.request().remoteAddress().getAddress().isLoopbackAddress() + "\""))).build());
+            server.http(Routes.builder()
+                    .get(
+                            "/readyz",
+                            exchange -> exchange.respond(Response.json(
+                                    200,
+                                    "\""
+                                            + exchange.request()
+                                                    .remoteAddress()
+                                                    .getAddress()
+                                                    .isLoopbackAddress() + "\"")))
+                    .build());
             server.listen();
         });
     }
 
     private static String get(Path socket) throws IOException {
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-            channel.write(ByteBuffer.wrap("GET /readyz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n".getBytes(US_ASCII)));
+            channel.write(
+                    ByteBuffer.wrap("GET /readyz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n".getBytes(US_ASCII)));
             return new String(Channels.newInputStream(channel).readAllBytes(), US_ASCII);
         }
     }
@@ -69,9 +85,12 @@ class LocalSocketTest {
         Path socket = directory.resolve("s");
         try (Server server = start(socket, true)) {
             assertThat(get(socket)).startsWith("HTTP/1.1 200 ").endsWith("\"true\"");
-            assertThatThrownBy(() -> start(socket, true)).isInstanceOf(IOException.class).hasMessageContaining("another server is listening");
+            assertThatThrownBy(() -> start(socket, true))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("another server is listening");
             try (Server other = start(socket, false)) {
-                assertThat(other.address().httpPort()).isNotEqualTo(server.address().httpPort());
+                assertThat(other.address().httpPort())
+                        .isNotEqualTo(server.address().httpPort());
             }
             assertThat(get(socket)).startsWith("HTTP/1.1 200 ");
         }
@@ -81,7 +100,9 @@ class LocalSocketTest {
     @Test
     void replacesOnlyStaleSocket() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "precious");
-        assertThatThrownBy(() -> start(file, true)).isInstanceOf(IOException.class).hasMessageContaining("the path exists and is not a socket");
+        assertThatThrownBy(() -> start(file, true))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("the path exists and is not a socket");
         assertThat(file).hasContent("precious");
 
         Path stale = directory.resolve("left");

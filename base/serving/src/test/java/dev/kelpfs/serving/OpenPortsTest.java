@@ -16,11 +16,18 @@ class OpenPortsTest {
     @Test
     void warnsOfEachOpenPortWithRemedy() {
         for (String kind : List.of("master", "volume server", "filer")) {
-            assertThat(of(kind, SecuritySettings.OPEN, false)).as(kind).hasSize(2).allMatch(line -> line.contains("security.toml"));
+            assertThat(of(kind, SecuritySettings.OPEN, false))
+                    .as(kind)
+                    .hasSize(2)
+                    .allMatch(line -> line.contains("security.toml"));
         }
         assertThat(of("filer", SecuritySettings.OPEN, false).getFirst())
-                .startsWith("port 80 ").contains("jwt.filer_signing", "buckets");
-        assertThat(of("S3 gateway", SecuritySettings.OPEN, false)).singleElement().asString().startsWith("port 10080 ");
+                .startsWith("port 80 ")
+                .contains("jwt.filer_signing", "buckets");
+        assertThat(of("S3 gateway", SecuritySettings.OPEN, false))
+                .singleElement()
+                .asString()
+                .startsWith("port 10080 ");
     }
 
     @Test
@@ -28,19 +35,30 @@ class OpenPortsTest {
         SecuritySettings listed = SecuritySettings.OPEN.withWhiteList("10.0.0.0/8");
         assertThat(of("master", listed, true)).isEmpty();
         assertThat(of("volume server", listed, false)).isEmpty();
-        assertThat(of("volume server", SecuritySettings.OPEN.withVolumes(TokenSettings.of("key", "")), false)).isEmpty();
-        assertThat(of("volume server", SecuritySettings.OPEN.withVolumes(TokenSettings.of("key", "")), true)).isEmpty();
+        assertThat(of("volume server", SecuritySettings.OPEN.withVolumes(TokenSettings.of("key", "")), false))
+                .isEmpty();
+        assertThat(of("volume server", SecuritySettings.OPEN.withVolumes(TokenSettings.of("key", "")), true))
+                .isEmpty();
         assertThat(of("filer", listed, true)).as("the filer has no white list").hasSize(1);
         TokenSettings both = TokenSettings.of("key", "other");
-        assertThat(of("filer", new SecuritySettings(TokenSettings.NONE, both, List.of()), true)).isEmpty();
+        assertThat(of("filer", new SecuritySettings(TokenSettings.NONE, both, List.of()), true))
+                .isEmpty();
         TokenSettings writes = TokenSettings.of("key", "");
-        assertThat(of("filer", new SecuritySettings(TokenSettings.NONE, writes, List.of()), true)).singleElement().asString()
+        assertThat(of("filer", new SecuritySettings(TokenSettings.NONE, writes, List.of()), true))
+                .singleElement()
+                .asString()
                 .contains("can read all files");
     }
 
     @Test
     void loopbackServerHasNoOpenPorts() {
-        assertThat(OpenPorts.of("filer", List.of(new InetSocketAddress("127.0.0.1", 80), new InetSocketAddress("::1", 80)), 80, 10_080,
-                SecuritySettings.OPEN, false)).isEmpty();
+        assertThat(OpenPorts.of(
+                        "filer",
+                        List.of(new InetSocketAddress("127.0.0.1", 80), new InetSocketAddress("::1", 80)),
+                        80,
+                        10_080,
+                        SecuritySettings.OPEN,
+                        false))
+                .isEmpty();
     }
 }

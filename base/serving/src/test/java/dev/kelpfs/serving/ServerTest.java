@@ -46,9 +46,12 @@ import org.junit.jupiter.api.Test;
 class ServerTest {
     private static final String HOST = "127.0.0.1";
     /** A method that has an entry in the permission table. */
-    private static final MethodDescriptor<HealthCheckRequest, HealthCheckRequest> PING = HealthGrpc.getCheckMethod().toBuilder(
-            HealthGrpc.getCheckMethod().getRequestMarshaller(), HealthGrpc.getCheckMethod().getRequestMarshaller())
-            .setFullMethodName("master_pb.Seaweed/Ping").build();
+    private static final MethodDescriptor<HealthCheckRequest, HealthCheckRequest> PING =
+            HealthGrpc.getCheckMethod().toBuilder(
+                            HealthGrpc.getCheckMethod().getRequestMarshaller(),
+                            HealthGrpc.getCheckMethod().getRequestMarshaller())
+                    .setFullMethodName("master_pb.Seaweed/Ping")
+                    .build();
 
     private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpRuntime http = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
@@ -56,8 +59,14 @@ class ServerTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private final AtomicLong aheadNanos = new AtomicLong();
     private final ServerEnvironment environment = new ServerEnvironment(
-            InstantSource.system(), () -> System.nanoTime() + aheadNanos.get(), new SecureRandom(), new MemoryDisk(), http, rpc,
-            new PrometheusRegistry(), _ -> { });
+            InstantSource.system(),
+            () -> System.nanoTime() + aheadNanos.get(),
+            new SecureRandom(),
+            new MemoryDisk(),
+            http,
+            rpc,
+            new PrometheusRegistry(),
+            _ -> {});
     private final List<String> events = new ArrayList<>();
     private final CompletableFuture<Exchange> endless = new CompletableFuture<>();
 
@@ -72,29 +81,40 @@ class ServerTest {
     private Server start(Listeners listeners) throws IOException {
         return Server.start("master", new ServerSettings(HOST, listeners), environment, server -> {
             server.addPart(() -> events.add("store closed"));
-            server.grpc(ServerServiceDefinition.builder("master_pb.Seaweed").addMethod(PING, ServerCalls.asyncUnaryCall((name, response) -> {
-                response.onNext(name);
-                response.onCompleted();
-            }))::build);
+            server.grpc(ServerServiceDefinition.builder("master_pb.Seaweed")
+                    .addMethod(PING, ServerCalls.asyncUnaryCall((name, response) -> {
+                        response.onNext(name);
+                        response.onCompleted();
+                    }))::build);
             server.http(Routes.builder()
                     .get("/healthz", exchange -> exchange.respond(Response.json(200, "\"" + server.address() + "\"")))
                     .get("/dir/status", exchange -> exchange.respond(Response.of(204)))
-                    .get("/cluster/status", exchange ->
-                            exchange.respond(Response.of(200).body(server.access().volumeWrites().sign("3,0102030405"))))
+                    .get(
+                            "/cluster/status",
+                            exchange -> exchange.respond(Response.of(200)
+                                    .body(server.access().volumeWrites().sign("3,0102030405"))))
                     .build());
-            server.http("public", 0, Routes.builder()
-                    .get("/readyz", exchange -> exchange.respond(Response.of(204)))
-                    .get("/dir/lookup", endless::complete)
-                    .build(), options -> options.withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofHours(1))));
+            server.http(
+                    "public",
+                    0,
+                    Routes.builder()
+                            .get("/readyz", exchange -> exchange.respond(Response.of(204)))
+                            .get("/dir/lookup", endless::complete)
+                            .build(),
+                    options -> options.withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofHours(1))));
             server.onLeave(() -> events.add("left"));
             server.onReload(() -> events.add("reloaded"));
             server.listen();
-            server.addPart(() -> events.add("streams ended, status " + get(server.address().httpPort(), "/healthz").statusCode()));
+            server.addPart(() -> events.add("streams ended, status "
+                    + get(server.address().httpPort(), "/healthz").statusCode()));
         });
     }
 
     private HttpResponse<String> get(int port, String path) throws IOException, InterruptedException {
-        return client.send(HttpRequest.newBuilder(URI.create("http://" + HOST + ":" + port + path)).build(), BodyHandlers.ofString());
+        return client.send(
+                HttpRequest.newBuilder(URI.create("http://" + HOST + ":" + port + path))
+                        .build(),
+                BodyHandlers.ofString());
     }
 
     @Test
@@ -106,12 +126,16 @@ class ServerTest {
             assertThat(response.body()).isEqualTo("\"" + server.address() + "\"");
             assertThat(response.headers().firstValue("X-Amz-Request-Id")).isPresent();
             assertThat(get(port, "/readyz").body()).isEqualTo("{\"error\":\"404 page not found\"}");
-            assertThat(get(server.port("public").orElseThrow(), "/readyz").statusCode()).isEqualTo(204);
-            assertThat(get(server.port("metrics").orElseThrow(), "/metrics").body()).contains("samples_total 1.0");
+            assertThat(get(server.port("public").orElseThrow(), "/readyz").statusCode())
+                    .isEqualTo(204);
+            assertThat(get(server.port("metrics").orElseThrow(), "/metrics").body())
+                    .contains("samples_total 1.0");
             assertThat(server.port("other")).isEmpty();
             RpcChannels channels = new RpcChannels(rpc);
-            HealthCheckRequest sent = HealthCheckRequest.newBuilder().setService("a").build();
-            assertThat(ClientCalls.blockingUnaryCall(channels.to(server.address()), PING, CallOptions.DEFAULT, sent)).isEqualTo(sent);
+            HealthCheckRequest sent =
+                    HealthCheckRequest.newBuilder().setService("a").build();
+            assertThat(ClientCalls.blockingUnaryCall(channels.to(server.address()), PING, CallOptions.DEFAULT, sent))
+                    .isEqualTo(sent);
             channels.close();
         }
     }
@@ -134,7 +158,8 @@ class ServerTest {
     void overdueShutdownSkipsDrain() throws Exception {
         Server server = start(Listeners.anywhere(HOST));
         try (Socket waiting = new Socket(HOST, server.port("public").orElseThrow())) {
-            waiting.getOutputStream().write("GET /dir/lookup HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            waiting.getOutputStream()
+                    .write("GET /dir/lookup HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             endless.get(1, TimeUnit.MINUTES);
             server.leave();
             aheadNanos.set(Duration.ofSeconds(9).toNanos());
@@ -149,10 +174,12 @@ class ServerTest {
             int port = server.address().httpPort();
             assertThat(get(port, "/dir/status").statusCode()).isEqualTo(204);
             assertThat(get(port, "/cluster/status").body()).isEmpty();
-            server.updateSecurity(SecuritySettings.OPEN.withWhiteList("10.0.0.0/8").withVolumes(TokenSettings.of("key", "")));
+            server.updateSecurity(
+                    SecuritySettings.OPEN.withWhiteList("10.0.0.0/8").withVolumes(TokenSettings.of("key", "")));
             assertThat(get(port, "/dir/status").statusCode()).isEqualTo(401);
             assertThat(get(port, "/cluster/status").body()).contains(".");
-            assertThatThrownBy(() -> server.updateSecurity(SecuritySettings.OPEN.withWhiteList("nonsense"))).hasMessageContaining("nonsense");
+            assertThatThrownBy(() -> server.updateSecurity(SecuritySettings.OPEN.withWhiteList("nonsense")))
+                    .hasMessageContaining("nonsense");
             assertThat(get(port, "/dir/status").statusCode()).as("unchanged").isEqualTo(401);
         }
     }
@@ -161,7 +188,8 @@ class ServerTest {
     void closesStartedPartsWhenPortIsInUse() throws Exception {
         try (Server first = start(Listeners.anywhere(HOST))) {
             Listeners taken = new Listeners(HOST, first.address().httpPort(), 0, HOST, OptionalInt.empty());
-            assertThatThrownBy(() -> start(taken)).isInstanceOf(IOException.class)
+            assertThatThrownBy(() -> start(taken))
+                    .isInstanceOf(IOException.class)
                     .hasMessageContaining(HOST + ":" + first.address().httpPort());
             assertThat(events).containsExactly("store closed");
         }

@@ -25,6 +25,7 @@ record ArrayPublisher(byte[] bytes) implements Flow.Publisher<ByteBuffer> {
         private final AtomicLong demand = new AtomicLong();
         /** Accessed only by the sending thread. */
         private int sent;
+
         private volatile boolean ended;
 
         Pieces(byte[] bytes, Flow.Subscriber<? super ByteBuffer> subscriber) {

@@ -31,6 +31,7 @@ final class AssignStream implements AutoCloseable {
     private static final int MAX_WAITING = 1000;
 
     private final Supplier<SeaweedStub> stubs;
+
     @GuardedBy("this")
     private @Nullable Session session;
 
@@ -64,10 +65,15 @@ final class AssignStream implements AutoCloseable {
             throw Status.RESOURCE_EXHAUSTED.withDescription(result.getError()).asRuntimeException();
         } catch (TimeoutException timedOut) {
             open.cancel("response timed out after " + timeout.toMillis() + " ms");
-            throw Status.DEADLINE_EXCEEDED.withDescription("no response within " + timeout.toMillis() + " ms").asRuntimeException();
+            throw Status.DEADLINE_EXCEEDED
+                    .withDescription("no response within " + timeout.toMillis() + " ms")
+                    .asRuntimeException();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw Status.ABORTED.withDescription("interrupted").withCause(interrupted).asRuntimeException();
+            throw Status.ABORTED
+                    .withDescription("interrupted")
+                    .withCause(interrupted)
+                    .asRuntimeException();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof StatusRuntimeException status) throw status;
             throw Status.fromThrowable(failed).asRuntimeException();
@@ -90,10 +96,13 @@ final class AssignStream implements AutoCloseable {
     /** One stream and its pending requests. */
     private static final class Session implements ClientResponseObserver<AssignRequest, AssignResponse> {
         private final AssignStream owner;
+
         @GuardedBy("this")
         private final Deque<CompletableFuture<AssignResponse>> waiting = new ArrayDeque<>();
+
         @GuardedBy("this")
         private @Nullable ClientCallStreamObserver<AssignRequest> call;
+
         @GuardedBy("this")
         private boolean sessionEnded;
 
@@ -115,12 +124,14 @@ final class AssignStream implements AutoCloseable {
         synchronized CompletableFuture<AssignResponse> send(AssignRequest request) {
             CompletableFuture<AssignResponse> response = new CompletableFuture<>();
             if (waiting.size() >= MAX_WAITING) {
-                response.completeExceptionally(
-                        Status.RESOURCE_EXHAUSTED.withDescription(MAX_WAITING + " assign requests are already pending").asRuntimeException());
+                response.completeExceptionally(Status.RESOURCE_EXHAUSTED
+                        .withDescription(MAX_WAITING + " assign requests are already pending")
+                        .asRuntimeException());
                 return response;
             }
             if (sessionEnded || call == null) {
-                response.completeExceptionally(Status.CANCELLED.withDescription("the stream has ended").asRuntimeException());
+                response.completeExceptionally(
+                        Status.CANCELLED.withDescription("the stream has ended").asRuntimeException());
                 return response;
             }
             waiting.add(response);
@@ -167,7 +178,8 @@ final class AssignStream implements AutoCloseable {
                 waiting.clear();
             }
             StatusRuntimeException retryable = Status.CANCELLED
-                    .withDescription("the stream ended with: " + GrpcStatusText.of(reason.getStatus())).asRuntimeException();
+                    .withDescription("the stream ended with: " + GrpcStatusText.of(reason.getStatus()))
+                    .asRuntimeException();
             for (int i = 0; i < left.size(); i++) left.get(i).completeExceptionally(i == 0 ? reason : retryable);
         }
     }

@@ -14,7 +14,8 @@ import java.util.List;
  * @param token the write token, or empty if the cluster requires none
  * @param placement the requested placement, reused for the chunks of a large file
  */
-public record Assignment(FileId first, long index, long count, List<Location> servers, String token, Placement placement) {
+public record Assignment(
+        FileId first, long index, long count, List<Location> servers, String token, Placement placement) {
     public Assignment {
         servers = List.copyOf(servers);
         if (servers.isEmpty()) throw new IllegalArgumentException("an assignment must have at least one server");

@@ -44,7 +44,11 @@ final class BatchDeleter {
     private final Executor threads;
 
     BatchDeleter(
-            MasterClient masters, FileDeletes single, VolumeServerClient volumes, RpcChannels channels, ClientOptions options,
+            MasterClient masters,
+            FileDeletes single,
+            VolumeServerClient volumes,
+            RpcChannels channels,
+            ClientOptions options,
             Executor threads) {
         this.masters = masters;
         this.single = single;
@@ -76,7 +80,8 @@ final class BatchDeleter {
     /** Deletes the files and returns one outcome per distinct id, in input order. */
     List<DeleteOutcome> delete(Collection<FileId> ids) throws KelpException {
         Set<FileId> distinctIds = new LinkedHashSet<>(ids);
-        if (volumes.isThroughFiler()) return distinctIds.stream().map(this::oneByOne).toList();
+        if (volumes.isThroughFiler())
+            return distinctIds.stream().map(this::oneByOne).toList();
         Verdicts verdicts = new Verdicts();
         Map<Location, List<FileId>> byServer = byServer(distinctIds, verdicts);
         List<CompletableFuture<Void>> running = new ArrayList<>();
@@ -133,8 +138,11 @@ final class BatchDeleter {
             case ACCEPTED, UNCHANGED -> verdicts.add(id, Verdict.DELETED, "");
             case NOT_FOUND -> verdicts.add(id, Verdict.MISSING, "");
             case HAS_CHUNKS -> verdicts.add(id, Verdict.ONE_BY_ONE, "");
-            default -> verdicts.add(id, Verdict.FAILED,
-                    server.url() + " returned " + result.getStatus() + ": " + result.getError());
+            default ->
+                verdicts.add(
+                        id,
+                        Verdict.FAILED,
+                        server.url() + " returned " + result.getStatus() + ": " + result.getError());
         }
     }
 
@@ -158,6 +166,7 @@ final class BatchDeleter {
     private ServerAddress grpc(Location server) {
         String http = volumes.addressOf(server);
         int colon = http.lastIndexOf(':');
-        return new ServerAddress(http.substring(0, colon), Integer.parseInt(http.substring(colon + 1)), server.grpcPort());
+        return new ServerAddress(
+                http.substring(0, colon), Integer.parseInt(http.substring(colon + 1)), server.grpcPort());
     }
 }

@@ -25,7 +25,7 @@ import java.util.Map;
 final class BlockingReads {
     static final int MIN_BYTES = 1 << 20;
 
-    private static final Authenticator NO_CREDENTIALS = new Authenticator() { };
+    private static final Authenticator NO_CREDENTIALS = new Authenticator() {};
     private static final int FIRST_ERROR = 400;
 
     private BlockingReads() {}
@@ -55,7 +55,8 @@ final class BlockingReads {
             InputStream body = status < FIRST_ERROR ? connection.getInputStream() : connection.getErrorStream();
             HttpHeaders headers = headers(connection);
             long length = headers.firstValueAsLong("Content-Length").orElse(-1);
-            InputStream checked = body == null ? InputStream.nullInputStream() : new Body(body, length, limit, idleTimeout);
+            InputStream checked =
+                    body == null ? InputStream.nullInputStream() : new Body(body, length, limit, idleTimeout);
             return new Response(request, status, headers, checked);
         } catch (SocketTimeoutException timedOut) {
             HttpTimeoutException late = new HttpTimeoutException("no response within " + limit.toMillis() + " ms");
@@ -91,6 +92,7 @@ final class BlockingReads {
         private final Duration idleTimeout;
         /** Remaining bytes, or -1 if the length is unknown. */
         private long left;
+
         private boolean closed;
 
         Body(InputStream in, long length, Duration socketTimeout, Duration idleTimeout) {

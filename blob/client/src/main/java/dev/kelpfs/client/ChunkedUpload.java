@@ -41,7 +41,8 @@ final class ChunkedUpload {
     private final AtomicReference<@Nullable KelpException> failure = new AtomicReference<>();
     private final List<CompletableFuture<@Nullable Chunk>> chunks = new ArrayList<>();
 
-    ChunkedUpload(FileUploads uploads, Placement placement, ClientOptions.Chunks limits, Executor threads, Discard discard) {
+    ChunkedUpload(
+            FileUploads uploads, Placement placement, ClientOptions.Chunks limits, Executor threads, Discard discard) {
         this.uploads = uploads;
         this.placement = placement;
         this.limits = limits;
@@ -56,17 +57,25 @@ final class ChunkedUpload {
      * @param prefix the first bytes of the content, already read from the stream
      * @param expectedBytes the content length, or -1 if unknown
      */
-    StoredFile store(NewFile file, byte[] prefix, InputStream rest, long expectedBytes, LastStep lastStep) throws KelpException {
+    StoredFile store(NewFile file, byte[] prefix, InputStream rest, long expectedBytes, LastStep lastStep)
+            throws KelpException {
         try {
             long bytes = storeChunks(file, prefix, rest, expectedBytes);
             if (expectedBytes >= 0 && bytes != expectedBytes) {
-                throw new KelpException("the content ended after " + bytes + " bytes, expected " + expectedBytes + "; it must not change during the upload");
+                throw new KelpException("the content ended after " + bytes + " bytes, expected " + expectedBytes
+                        + "; it must not change during the upload");
             }
             ChunkManifest manifest = ChunkManifest.of(file.name(), file.mime(), stored());
             StoredFile whole = lastStep.store(new Piece(file, new Content.InMemory(manifest.json()), true));
-            return new StoredFile(whole.id(), bytes, whole.etag(), whole.url(), manifest.chunks().size());
+            return new StoredFile(
+                    whole.id(),
+                    bytes,
+                    whole.etag(),
+                    whole.url(),
+                    manifest.chunks().size());
         } catch (KelpException failed) {
-            discard.files(stored().stream().flatMap(chunk -> chunk.id().stream()).toList());
+            discard.files(
+                    stored().stream().flatMap(chunk -> chunk.id().stream()).toList());
             throw failed;
         }
     }
@@ -103,7 +112,7 @@ final class ChunkedUpload {
     private @Nullable Chunk store(NewFile file, Piece piece, long offset) {
         try {
             if (failure.get() != null) return null;
-            StoredFile stored = uploads.put(piece, placement, id -> { });
+            StoredFile stored = uploads.put(piece, placement, id -> {});
             file.stored(stored.bytes());
             return Chunk.of(stored.id(), offset, stored.bytes());
         } catch (KelpException failed) {
@@ -122,7 +131,8 @@ final class ChunkedUpload {
         try {
             return rest.readNBytes((int) left);
         } catch (IOException failed) {
-            failure.compareAndSet(null, new KelpException("cannot read the content at byte " + offset + ": " + failed, failed));
+            failure.compareAndSet(
+                    null, new KelpException("cannot read the content at byte " + offset + ": " + failed, failed));
             return new byte[0];
         }
     }

@@ -19,7 +19,12 @@ import java.util.List;
  * @param tls the TLS settings
  */
 public record ClientOptions(
-        List<ServerAddress> masters, Duration retryTimeout, Duration requestTimeout, Chunks chunks, Behavior behavior, Ticker ticker,
+        List<ServerAddress> masters,
+        Duration retryTimeout,
+        Duration requestTimeout,
+        Chunks chunks,
+        Behavior behavior,
+        Ticker ticker,
         ClientTls tls) {
     /**
      * Controls how large files are split.
@@ -31,7 +36,8 @@ public record ClientOptions(
         public Chunks {
             if (bytes < 0) throw new IllegalArgumentException("chunk bytes must not be negative, got " + bytes);
             if (parallel < 1 || parallel > MAX_PARALLEL) {
-                throw new IllegalArgumentException("parallel chunks must be between 1 and " + MAX_PARALLEL + ", got " + parallel);
+                throw new IllegalArgumentException(
+                        "parallel chunks must be between 1 and " + MAX_PARALLEL + ", got " + parallel);
             }
         }
     }
@@ -52,7 +58,12 @@ public record ClientOptions(
      *     request
      */
     public record Behavior(
-            boolean follow, boolean assignByStream, boolean publicUrls, String dataCenter, boolean readDeleted, String filer,
+            boolean follow,
+            boolean assignByStream,
+            boolean publicUrls,
+            String dataCenter,
+            boolean readDeleted,
+            String filer,
             boolean sharesRetryTimeout) {
         static final Behavior DEFAULT = new Behavior(true, false, false, "", false, "", false);
     }
@@ -61,26 +72,39 @@ public record ClientOptions(
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
     /** Time allowed for master failover. SeaweedFS masters need up to eleven seconds, and Kelp masters one or two. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(12);
+
     private static final Chunks DEFAULT_CHUNKS = new Chunks(4 << 20, 4);
 
     public ClientOptions {
         masters = List.copyOf(masters);
         if (masters.isEmpty()) throw new IllegalArgumentException("at least one master address is required");
         if (retryTimeout.isNegative() || requestTimeout.isNegative() || requestTimeout.isZero()) {
-            throw new IllegalArgumentException("retry timeout must not be negative and request timeout must be positive, got " + retryTimeout + " and " + requestTimeout);
+            throw new IllegalArgumentException(
+                    "retry timeout must not be negative and request timeout must be positive, got " + retryTimeout
+                            + " and " + requestTimeout);
         }
     }
 
     /** Creates options without TLS. */
     public ClientOptions(
-            List<ServerAddress> masters, Duration retryTimeout, Duration requestTimeout, Chunks chunks, Behavior behavior, Ticker ticker) {
+            List<ServerAddress> masters,
+            Duration retryTimeout,
+            Duration requestTimeout,
+            Chunks chunks,
+            Behavior behavior,
+            Ticker ticker) {
         this(masters, retryTimeout, requestTimeout, chunks, behavior, ticker, ClientTls.NONE);
     }
 
     /** Returns the defaults, which match SeaweedFS clients: 30 seconds of retries and 4 MiB chunks. */
     public static ClientOptions of(List<ServerAddress> masters) {
         return new ClientOptions(
-                masters, Duration.ofSeconds(30), Duration.ofSeconds(60), DEFAULT_CHUNKS, Behavior.DEFAULT, Ticker.system());
+                masters,
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(60),
+                DEFAULT_CHUNKS,
+                Behavior.DEFAULT,
+                Ticker.system());
     }
 
     public static ClientOptions of(ServerAddress... masters) {
@@ -110,26 +134,46 @@ public record ClientOptions(
     /** Looks up volumes on demand instead of following the master. Suited to short-lived applications. */
     public ClientOptions withoutFollowing() {
         return with(new Behavior(
-                false, behavior.assignByStream(), behavior.publicUrls(), behavior.dataCenter(), behavior.readDeleted(), behavior.filer(),
+                false,
+                behavior.assignByStream(),
+                behavior.publicUrls(),
+                behavior.dataCenter(),
+                behavior.readDeleted(),
+                behavior.filer(),
                 behavior.sharesRetryTimeout()));
     }
 
     public ClientOptions withAssignByStream() {
         return with(new Behavior(
-                behavior.follow(), true, behavior.publicUrls(), behavior.dataCenter(), behavior.readDeleted(), behavior.filer(),
+                behavior.follow(),
+                true,
+                behavior.publicUrls(),
+                behavior.dataCenter(),
+                behavior.readDeleted(),
+                behavior.filer(),
                 behavior.sharesRetryTimeout()));
     }
 
     public ClientOptions withPublicUrls() {
         return with(new Behavior(
-                behavior.follow(), behavior.assignByStream(), true, behavior.dataCenter(), behavior.readDeleted(), behavior.filer(),
+                behavior.follow(),
+                behavior.assignByStream(),
+                true,
+                behavior.dataCenter(),
+                behavior.readDeleted(),
+                behavior.filer(),
                 behavior.sharesRetryTimeout()));
     }
 
     /** Prefers servers in the given data center for reads. */
     public ClientOptions near(String dataCenter) {
         return with(new Behavior(
-                behavior.follow(), behavior.assignByStream(), behavior.publicUrls(), dataCenter, behavior.readDeleted(), behavior.filer(),
+                behavior.follow(),
+                behavior.assignByStream(),
+                behavior.publicUrls(),
+                dataCenter,
+                behavior.readDeleted(),
+                behavior.filer(),
                 behavior.sharesRetryTimeout()));
     }
 
@@ -139,7 +183,12 @@ public record ClientOptions(
      */
     public ClientOptions withDeletedFiles() {
         return with(new Behavior(
-                behavior.follow(), behavior.assignByStream(), behavior.publicUrls(), behavior.dataCenter(), true, behavior.filer(),
+                behavior.follow(),
+                behavior.assignByStream(),
+                behavior.publicUrls(),
+                behavior.dataCenter(),
+                true,
+                behavior.filer(),
                 behavior.sharesRetryTimeout()));
     }
 
@@ -156,9 +205,15 @@ public record ClientOptions(
      * later in an outage.
      */
     public ClientOptions forServer() {
-        return withRetryTimeout(FAILOVER_TIMEOUT).with(new Behavior(
-                behavior.follow(), behavior.assignByStream(), behavior.publicUrls(), behavior.dataCenter(), behavior.readDeleted(), behavior.filer(),
-                true));
+        return withRetryTimeout(FAILOVER_TIMEOUT)
+                .with(new Behavior(
+                        behavior.follow(),
+                        behavior.assignByStream(),
+                        behavior.publicUrls(),
+                        behavior.dataCenter(),
+                        behavior.readDeleted(),
+                        behavior.filer(),
+                        true));
     }
 
     /**
@@ -167,7 +222,13 @@ public record ClientOptions(
      */
     public ClientOptions through(ServerAddress filer) {
         return with(new Behavior(
-                false, false, false, behavior.dataCenter(), behavior.readDeleted(), filer.http(), behavior.sharesRetryTimeout()));
+                false,
+                false,
+                false,
+                behavior.dataCenter(),
+                behavior.readDeleted(),
+                filer.http(),
+                behavior.sharesRetryTimeout()));
     }
 
     /** Sets the TLS settings, for clusters that require encrypted connections. */

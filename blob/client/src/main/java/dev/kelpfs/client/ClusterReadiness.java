@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 public final class ClusterReadiness implements Supplier<Optional<String>> {
     /** How long a result is cached. Probes are unauthenticated and must not put load on the masters. */
     private static final Duration CACHE_TTL = Duration.ofSeconds(2);
+
     private static final int MAX_PROBED = 3;
     private static final int PING_TIMEOUT_SECONDS = 1;
 
@@ -34,10 +35,13 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     /** This field and the following are guarded by {@code this}. */
     @GuardedBy("this")
     private List<ServerAddress> volumeServers = List.of();
+
     @GuardedBy("this")
     private Optional<String> problem = Optional.empty();
+
     @GuardedBy("this")
     private long checkedNanos;
+
     @GuardedBy("this")
     private boolean isChecked;
 
@@ -66,10 +70,22 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     @GuardedBy("this")
     private Optional<String> check() {
         try {
-            volumeServers = masters.callLeader("listing volume servers", master -> master.volumeList(VolumeListRequest.getDefaultInstance()))
-                    .getTopologyInfo().getDataCenterInfosList().stream().map(DataCenterInfo::getRackInfosList).flatMap(List::stream)
-                    .map(RackInfo::getDataNodeInfosList).flatMap(List::stream).map(ClusterReadiness::address).toList();
-            return volumeServers.isEmpty() ? Optional.of("no volume server is connected to the masters") : Optional.empty();
+            volumeServers = masters
+                    .callLeader(
+                            "listing volume servers",
+                            master -> master.volumeList(VolumeListRequest.getDefaultInstance()))
+                    .getTopologyInfo()
+                    .getDataCenterInfosList()
+                    .stream()
+                    .map(DataCenterInfo::getRackInfosList)
+                    .flatMap(List::stream)
+                    .map(RackInfo::getDataNodeInfosList)
+                    .flatMap(List::stream)
+                    .map(ClusterReadiness::address)
+                    .toList();
+            return volumeServers.isEmpty()
+                    ? Optional.of("no volume server is connected to the masters")
+                    : Optional.empty();
         } catch (KelpException noMaster) {
             boolean canRead = volumeServers.stream().limit(MAX_PROBED).anyMatch(this::responds);
             return canRead ? Optional.empty() : Optional.of("no master or volume server is responding");
@@ -82,7 +98,8 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
 
     private boolean responds(ServerAddress server) {
         try {
-            VolumeServerGrpc.newBlockingStub(channels.to(server)).withDeadlineAfter(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+            VolumeServerGrpc.newBlockingStub(channels.to(server))
+                    .withDeadlineAfter(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .ping(PingRequest.getDefaultInstance());
             return true;
         } catch (StatusRuntimeException unreachable) {

@@ -47,8 +47,12 @@ public final class ClusterVolumeMap implements AutoCloseable {
 
     private ClusterVolumeMap(ClientOptions options, Member self, RpcChannels channels) {
         KeepConnectedRequest hello = KeepConnectedRequest.newBuilder()
-                .setClientType(self.kind).setFilerGroup(self.group).setClientAddress(self.address).build();
-        this.follower = new MasterFollower(options.masters(), channels, map, hello, KelpPeerHeader.announced(self.store), options.ticker());
+                .setClientType(self.kind)
+                .setFilerGroup(self.group)
+                .setClientAddress(self.address)
+                .build();
+        this.follower = new MasterFollower(
+                options.masters(), channels, map, hello, KelpPeerHeader.announced(self.store), options.ticker());
         this.masters = new MasterClient(options, channels, follower);
     }
 

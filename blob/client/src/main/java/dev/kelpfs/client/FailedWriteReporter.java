@@ -55,12 +55,15 @@ final class FailedWriteReporter {
      * server is up.
      */
     void failed(Location server, KelpException failure) {
-        if (failure.httpStatus().orElse(SERVER_ERRORS) < SERVER_ERRORS || Thread.currentThread().isInterrupted()) return;
+        if (failure.httpStatus().orElse(SERVER_ERRORS) < SERVER_ERRORS
+                || Thread.currentThread().isInterrupted()) return;
         ServerAddress to = master.get();
         if (unsupportedMasters.contains(to.http()) || !isDue(server.url())) return;
         if (!permits.tryAcquire()) return;
-        MastersGrpc.newStub(channels.to(to)).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .reportFailedWrite(FailedWrite.newBuilder().setServer(server.url()).build(), new Reporting(to));
+        MastersGrpc.newStub(channels.to(to))
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .reportFailedWrite(
+                        FailedWrite.newBuilder().setServer(server.url()).build(), new Reporting(to));
     }
 
     private boolean isDue(String url) {

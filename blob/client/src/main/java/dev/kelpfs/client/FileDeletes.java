@@ -43,7 +43,8 @@ final class FileDeletes {
                 return deleteWithRetry(id, round > 1);
             } catch (KelpException failed) {
                 Optional<Duration> wait = failed.isOverload()
-                        ? retry.waitAfter(round, options.ticker().since(startNanos)) : Optional.empty();
+                        ? retry.waitAfter(round, options.ticker().since(startNanos))
+                        : Optional.empty();
                 if (wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
                 Sleeper.of(wait.get(), "delete of " + id);
             }
@@ -102,6 +103,7 @@ final class FileDeletes {
     }
 
     private Response send(FileId id, Location server, String token) throws KelpException {
-        return volumes.send(volumes.request(server, id.toString(), token).DELETE().build());
+        return volumes.send(
+                volumes.request(server, id.toString(), token).DELETE().build());
     }
 }

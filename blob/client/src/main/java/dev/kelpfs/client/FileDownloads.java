@@ -25,6 +25,7 @@ final class FileDownloads {
     private static final int RANGE_NOT_SATISFIABLE = 416;
     /** Steps that follow the first round: a lookup and the second round. */
     private static final int LATER_STEPS = 2;
+
     private static final Duration INITIAL_LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
     private final VolumeLocations locations;
@@ -41,7 +42,10 @@ final class FileDownloads {
      *     reachable
      */
     FileDownloads(
-            VolumeLocations locations, VolumeServerClient volumes, TokenProvider tokens, ClientOptions options,
+            VolumeLocations locations,
+            VolumeServerClient volumes,
+            TokenProvider tokens,
+            ClientOptions options,
             LongFunction<Duration> withoutMaster) {
         this.withoutMaster = withoutMaster;
         this.options = options;
@@ -87,8 +91,11 @@ final class FileDownloads {
             try {
                 return requestWithRetry(read);
             } catch (KelpException failed) {
-                Optional<Duration> wait = failed.isOverload() ? retry.waitAfter(round, options.ticker().since(startNanos))
-                        : read.isWithoutMaster ? retry.waitAfter(round, withoutMaster.apply(startNanos)) : Optional.empty();
+                Optional<Duration> wait = failed.isOverload()
+                        ? retry.waitAfter(round, options.ticker().since(startNanos))
+                        : read.isWithoutMaster
+                                ? retry.waitAfter(round, withoutMaster.apply(startNanos))
+                                : Optional.empty();
                 if (wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
                 Sleeper.of(wait.get(), "read of " + id);
             }
@@ -132,7 +139,8 @@ final class FileDownloads {
         }
         if (failures.isEmpty() && !read.isWithoutMaster) return Optional.empty();
         if (failures.isEmpty()) {
-            throw KelpException.unavailable(read.id + " was not found on any known server, and no master is available to look up other locations");
+            throw KelpException.unavailable(read.id
+                    + " was not found on any known server, and no master is available to look up other locations");
         }
         KelpException last = failures.get(failures.size() - 1);
         failures.subList(0, failures.size() - 1).forEach(last::addSuppressed);
@@ -164,8 +172,8 @@ final class FileDownloads {
      * @param failures collects the errors of servers that failed
      * @return null if no server has the file
      */
-    private @Nullable Response tryServers(Read read, List<Location> servers, int laterSteps, List<KelpException> failures)
-            throws KelpException {
+    private @Nullable Response tryServers(
+            Read read, List<Location> servers, int laterSteps, List<KelpException> failures) throws KelpException {
         int steps = servers.size() + laterSteps;
         for (Location server : servers) {
             Response response;
@@ -205,8 +213,13 @@ final class FileDownloads {
         HttpRequest.Builder request = volumes.request(server, target, token).timeout(limit);
         read.range.ifPresent(bytes -> request.header("Range", "bytes=" + bytes.header()));
         try {
-            boolean large = read.range.filter(range -> range.hasAtLeast(BlockingReads.MIN_BYTES)).isPresent();
-            Response response = volumes.send(request.method(read.method, HttpRequest.BodyPublishers.noBody()).build(), large);
+            boolean large = read.range
+                    .filter(range -> range.hasAtLeast(BlockingReads.MIN_BYTES))
+                    .isPresent();
+            Response response = volumes.send(
+                    request.method(read.method, HttpRequest.BodyPublishers.noBody())
+                            .build(),
+                    large);
             unresponsive.remove(server.url());
             return response;
         } catch (KelpException failed) {

@@ -17,7 +17,12 @@ import java.util.OptionalLong;
  * @param chunked whether the content is stored in chunks
  */
 public record FileInfo(
-        OptionalLong bytes, String mime, String name, String etag, Optional<Instant> modified, Map<String, String> headers,
+        OptionalLong bytes,
+        String mime,
+        String name,
+        String etag,
+        Optional<Instant> modified,
+        Map<String, String> headers,
         boolean chunked) {
     public FileInfo {
         headers = Map.copyOf(headers);

@@ -1,7 +1,7 @@
 package dev.kelpfs.client;
 
-import java.net.http.HttpHeaders;
 import java.net.URLDecoder;
+import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -23,8 +23,12 @@ final class FileInfoHeaders {
         Map<String, String> all = new TreeMap<>();
         headers.map().forEach((name, values) -> all.put(name.toLowerCase(Locale.ROOT), values.get(0)));
         return new FileInfo(
-                bytes, all.getOrDefault("content-type", ""), name(all.getOrDefault("content-disposition", "")),
-                all.getOrDefault("etag", "").replace("\"", ""), modified(all.getOrDefault("last-modified", "")), all,
+                bytes,
+                all.getOrDefault("content-type", ""),
+                name(all.getOrDefault("content-disposition", "")),
+                all.getOrDefault("etag", "").replace("\"", ""),
+                modified(all.getOrDefault("last-modified", "")),
+                all,
                 all.getOrDefault("x-file-store", "").equals("chunked"));
     }
 
@@ -49,7 +53,9 @@ final class FileInfoHeaders {
         String range = headers.firstValue("Content-Range").orElse("");
         int space = range.indexOf(' ');
         int dash = range.indexOf('-');
-        return space < 0 || dash < space ? 0 : number(range.substring(space + 1, dash)).orElse(0);
+        return space < 0 || dash < space
+                ? 0
+                : number(range.substring(space + 1, dash)).orElse(0);
     }
 
     private static OptionalLong number(String text) {

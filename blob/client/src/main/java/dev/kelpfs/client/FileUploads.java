@@ -19,6 +19,7 @@ final class FileUploads {
     private static final int UNAUTHORIZED = 401;
     /** The first attempt gets only a fraction of the time, leaving enough to fail over to another server. */
     private static final int FIRST_ATTEMPT_DIVISOR = 3;
+
     private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(5);
 
     private final MasterClient masters;
@@ -28,7 +29,11 @@ final class FileUploads {
     private final FailedWriteReporter reports;
 
     FileUploads(
-            MasterClient masters, VolumeServerClient volumes, RandomGenerator random, ClientOptions options, FailedWriteReporter reports) {
+            MasterClient masters,
+            VolumeServerClient volumes,
+            RandomGenerator random,
+            ClientOptions options,
+            FailedWriteReporter reports) {
         this.reports = reports;
         this.masters = masters;
         this.volumes = volumes;
@@ -86,7 +91,9 @@ final class FileUploads {
         Assignment assignment = assigned;
         for (int attempt = 1; ; attempt++) {
             try {
-                Location server = assignment.servers().get((attempt - 1) % assignment.servers().size());
+                Location server = assignment
+                        .servers()
+                        .get((attempt - 1) % assignment.servers().size());
                 return send(piece, assignment, server, timeFor(attempt, time));
             } catch (KelpException failed) {
                 // Tokens are only valid for seconds, and the id may have been assigned long ago.
@@ -147,7 +154,8 @@ final class FileUploads {
                 .header("Content-Type", form.contentType());
         file.pairs().forEach((name, value) -> request.header("Seaweed-" + name, value));
         String mime = piece.manifest ? "application/json" : file.mime();
-        return request.POST(form.of(file.name(), mime, file.isGzipped(), piece.content)).build();
+        return request.POST(form.of(file.name(), mime, file.isGzipped(), piece.content))
+                .build();
     }
 
     private static String query(Piece piece) {
@@ -167,7 +175,9 @@ final class FileUploads {
         for (Location server : assignment.servers()) {
             try {
                 HttpRequest request = volumes.request(server, assignment.path(), assignment.token())
-                        .timeout(TimeLimit.shorter(options.requestTimeout(), DISCARD_TIMEOUT)).DELETE().build();
+                        .timeout(TimeLimit.shorter(options.requestTimeout(), DISCARD_TIMEOUT))
+                        .DELETE()
+                        .build();
                 volumes.send(request).close();
                 return;
             } catch (KelpException unreachable) {

@@ -60,9 +60,12 @@ public final class KelpClient implements AutoCloseable {
         this.runtime = RpcRuntime.start(1, threads);
         this.channels = new RpcChannels(runtime, options.tls());
         VolumeLocationMap map = new VolumeLocationMap(MAX_FOLLOWED_VOLUMES);
-        KeepConnectedRequest hello =
-                KeepConnectedRequest.newBuilder().setClientType("client").setDataCenter(options.behavior().dataCenter()).build();
-        this.follower = new MasterFollower(options.masters(), channels, map, hello, KelpPeerHeader.announced(), options.ticker());
+        KeepConnectedRequest hello = KeepConnectedRequest.newBuilder()
+                .setClientType("client")
+                .setDataCenter(options.behavior().dataCenter())
+                .build();
+        this.follower = new MasterFollower(
+                options.masters(), channels, map, hello, KelpPeerHeader.announced(), options.ticker());
         this.masters = new MasterClient(options, channels, follower);
         String filer = options.behavior().filer();
         VolumeLocations.LookUp throughFiler = (volume, time) ->
@@ -71,7 +74,10 @@ public final class KelpClient implements AutoCloseable {
         VolumeServerClient volumes = new VolumeServerClient(options, threads);
         TokenProvider tokens = new TokenProvider(masters, readTokens, options, threads);
         this.uploads = new FileUploads(
-                masters, volumes, random, options,
+                masters,
+                volumes,
+                random,
+                options,
                 new FailedWriteReporter(masters::likelyLeader, channels, options.ticker()));
         this.reads = new FileDownloads(locations, volumes, tokens, options, masters::elapsed);
         this.deletes = new FileDeletes(locations, volumes, tokens, options);
@@ -110,7 +116,7 @@ public final class KelpClient implements AutoCloseable {
      * @throws KelpException if the file could not be stored; rejections (too large, not permitted) are not retried
      */
     public StoredFile put(NewFile file, Placement placement) throws KelpException {
-        return put(file, placement, id -> { });
+        return put(file, placement, id -> {});
     }
 
     /**
@@ -251,7 +257,9 @@ public final class KelpClient implements AutoCloseable {
     }
 
     private StoredFile store(NewFile file, Placement placement, ChunkedUpload.LastStep step) throws KelpException {
-        int limit = options.chunks().bytes() == 0 ? Integer.MAX_VALUE - 8 : options.chunks().bytes();
+        int limit = options.chunks().bytes() == 0
+                ? Integer.MAX_VALUE - 8
+                : options.chunks().bytes();
         if (file.content() instanceof Content.Once once) {
             byte[] prefix = read(once.in(), limit, file.name());
             if (prefix.length < limit) return inOnePiece(file, new Content.InMemory(prefix), step);

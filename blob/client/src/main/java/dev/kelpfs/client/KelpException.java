@@ -51,7 +51,8 @@ public class KelpException extends IOException {
             case CLUSTER_UNAVAILABLE -> Reason.UNAVAILABLE;
             default -> Reason.OTHER;
         };
-        return new KelpException(message, cause, reason, reason == Reason.NO_SPACE ? ServerAddress.redact(description) : "");
+        return new KelpException(
+                message, cause, reason, reason == Reason.NO_SPACE ? ServerAddress.redact(description) : "");
     }
 
     KelpException(String message, int httpStatus) {
@@ -92,8 +93,9 @@ public class KelpException extends IOException {
     /** Returns whether a server reported overload, so that the request should be retried later. */
     boolean isOverload() {
         boolean here = httpStatus == TOO_MANY_REQUESTS || httpStatus == UNAVAILABLE;
-        return here || Arrays.stream(getSuppressed())
-                .anyMatch(other -> other instanceof KelpException refusal && refusal.isOverload());
+        return here
+                || Arrays.stream(getSuppressed())
+                        .anyMatch(other -> other instanceof KelpException refusal && refusal.isOverload());
     }
 
     /** Returns whether the rejection is final, meaning that any other server would reject the request too. */

@@ -19,7 +19,8 @@ record LocalFile(Path path, long bytes, Instant modified) implements Content.Rep
     static LocalFile of(Path path) throws KelpException {
         try {
             if (Files.isDirectory(path)) throw new KelpException(path + " is a directory, expected a file");
-            return new LocalFile(path, Files.size(path), Files.getLastModifiedTime(path).toInstant());
+            return new LocalFile(
+                    path, Files.size(path), Files.getLastModifiedTime(path).toInstant());
         } catch (NoSuchFileException missing) {
             throw new KelpException("no such file: " + path, missing);
         } catch (KelpException known) {

@@ -21,8 +21,8 @@ import dev.kelpfs.wire.master.GetMasterConfigurationResponse;
 import dev.kelpfs.wire.master.LookupVolumeRequest;
 import dev.kelpfs.wire.master.LookupVolumeResponse;
 import dev.kelpfs.wire.master.LookupVolumeResponse.VolumeIdLocation;
-import dev.kelpfs.wire.master.SeaweedGrpc.SeaweedBlockingStub;
 import dev.kelpfs.wire.master.SeaweedGrpc;
+import dev.kelpfs.wire.master.SeaweedGrpc.SeaweedBlockingStub;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -51,6 +51,7 @@ final class MasterClient implements AutoCloseable {
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(11);
     /** Timeout for the first round when there are other masters, so that a paused master does not block its clients. */
     private static final Duration FIRST_ROUND_TIMEOUT = Duration.ofSeconds(1);
+
     private static final Duration HINT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration UNREACHABLE_BACKOFF = Duration.ofMinutes(1);
     private static final int MAX_LOOKUP_BATCH = 1000;
@@ -112,19 +113,30 @@ final class MasterClient implements AutoCloseable {
                 .build();
         AssignResponse response = invoke("assign", (master, limit) -> assign(master, request, limit));
         String error = response.getError();
-        if (!error.isEmpty()) throw KelpException.rejected("assign rejected: " + error, null, ErrorCode.of(null, error, List.of()), error);
+        if (!error.isEmpty())
+            throw KelpException.rejected(
+                    "assign rejected: " + error, null, ErrorCode.of(null, error, List.of()), error);
         List<Location> servers = new ArrayList<>();
         servers.add(Location.of(response.getLocation()));
         response.getReplicasList().forEach(replica -> servers.add(Location.of(replica)));
         return new Assignment(
-                FileId.parse(response.getFid()), 0, Math.max(1, response.getCount()), servers, response.getAuth(), placement);
+                FileId.parse(response.getFid()),
+                0,
+                Math.max(1, response.getCount()),
+                servers,
+                response.getAuth(),
+                placement);
     }
 
     ClusterSettings settings() throws KelpException {
-        GetMasterConfigurationResponse response = invoke("settings request", (master, limit) -> stub(master, limit)
-                .getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance()));
+        GetMasterConfigurationResponse response = invoke(
+                "settings request",
+                (master, limit) ->
+                        stub(master, limit).getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance()));
         return new ClusterSettings(
-                response.getDefaultReplication(), Integer.toUnsignedLong(response.getVolumeSizeLimitMB()), response.getLeader());
+                response.getDefaultReplication(),
+                Integer.toUnsignedLong(response.getVolumeSizeLimitMB()),
+                response.getLeader());
     }
 
     /**
@@ -134,9 +146,16 @@ final class MasterClient implements AutoCloseable {
      */
     VolumeLookup locate(VolumeId volume, TimeLimit time) throws KelpException {
         Duration retryTimeout = TimeLimit.shorter(options.retryTimeout(), time.left());
-        LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build();
+        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
+                .addVolumeOrFileIds(volume.toString())
+                .build();
         VolumeLookup result = new VolumeLookup(new HashMap<>(), new HashMap<>());
-        add(invoke("lookup of " + volume, (master, limit) -> stub(master, time.share(1, limit)).lookupVolume(request), retryTimeout), result);
+        add(
+                invoke(
+                        "lookup of " + volume,
+                        (master, limit) -> stub(master, time.share(1, limit)).lookupVolume(request),
+                        retryTimeout),
+                result);
         return result;
     }
 
@@ -162,15 +181,19 @@ final class MasterClient implements AutoCloseable {
 
     private static void add(LookupVolumeResponse response, VolumeLookup result) {
         for (VolumeIdLocation entry : response.getVolumeIdLocationsList()) {
-            List<Location> servers = entry.getLocationsList().stream().map(Location::of).toList();
+            List<Location> servers =
+                    entry.getLocationsList().stream().map(Location::of).toList();
             if (!servers.isEmpty()) result.found.put(VolumeId.parse(entry.getVolumeOrFileId()), servers);
-            else if (isUnreachable(entry)) result.unavailable.put(VolumeId.parse(entry.getVolumeOrFileId()), entry.getError());
+            else if (isUnreachable(entry))
+                result.unavailable.put(VolumeId.parse(entry.getVolumeOrFileId()), entry.getError());
         }
     }
 
     /** Returns whether the volume exists but is unreachable, as opposed to an error meaning that it does not exist. */
     private static boolean isUnreachable(VolumeIdLocation entry) {
-        return entry.getLocationsCount() == 0 && !entry.getError().isEmpty() && !SeaweedErrors.isUnknownVolume(entry.getError());
+        return entry.getLocationsCount() == 0
+                && !entry.getError().isEmpty()
+                && !SeaweedErrors.isUnknownVolume(entry.getError());
     }
 
     /** Sends an idempotent request to the leader. */
@@ -183,7 +206,8 @@ final class MasterClient implements AutoCloseable {
         return invoke("listing known filers", (master, limit) -> {
             try {
                 ClusterHealth health = MastersGrpc.newBlockingStub(channels.to(master))
-                        .withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS).health(HealthRequest.getDefaultInstance());
+                        .withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS)
+                        .health(HealthRequest.getDefaultInstance());
                 if (!health.getLeads()) throw NotLeader.status().asRuntimeException();
                 return health.getFilersList();
             } catch (StatusRuntimeException failed) {
@@ -195,10 +219,17 @@ final class MasterClient implements AutoCloseable {
 
     /** Returns the token that authorizes modifying the file, or the empty string if the cluster requires none. */
     String writeToken(FileId id) throws KelpException {
-        LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(id.toString()).build();
+        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
+                .addVolumeOrFileIds(id.toString())
+                .build();
         LookupVolumeResponse response = options.behavior().filer().isEmpty()
-                ? invoke("lookup of " + id, (master, limit) -> stub(master, limit).lookupVolume(request)) : lookUpOnce(id, request);
-        return response.getVolumeIdLocationsCount() == 0 ? "" : response.getVolumeIdLocations(0).getAuth();
+                ? invoke(
+                        "lookup of " + id,
+                        (master, limit) -> stub(master, limit).lookupVolume(request))
+                : lookUpOnce(id, request);
+        return response.getVolumeIdLocationsCount() == 0
+                ? ""
+                : response.getVolumeIdLocations(0).getAuth();
     }
 
     /**
@@ -209,20 +240,25 @@ final class MasterClient implements AutoCloseable {
         Long failed = lastFailureNanos;
         if (failed == null || options.ticker().since(failed).compareTo(UNREACHABLE_BACKOFF) > 0) {
             try {
-                return invoke("lookup of " + id, (master, limit) -> stub(master, limit(HINT_TIMEOUT)).lookupVolume(request), Duration.ZERO);
+                return invoke(
+                        "lookup of " + id,
+                        (master, limit) -> stub(master, limit(HINT_TIMEOUT)).lookupVolume(request),
+                        Duration.ZERO);
             } catch (KelpException failure) {
                 if (failure.reason() != KelpException.Reason.UNAVAILABLE) throw failure;
                 lastFailureNanos = options.ticker().nanos();
             }
         }
-        throw KelpException.unavailable("modifying " + id + " requires a token from a master, but none of " + options.masters() + " was reachable from this client in the last minute");
+        throw KelpException.unavailable("modifying " + id + " requires a token from a master, but none of "
+                + options.masters() + " was reachable from this client in the last minute");
     }
 
     /** Returns the masters' HTTP {@code host:port} addresses, with the leader or last responsive master first. */
     List<String> httpAddresses() {
         List<String> addresses = new ArrayList<>();
         MasterSelector round = new MasterSelector(options.masters(), first(), Set.of());
-        for (Optional<ServerAddress> next = round.next(); next.isPresent(); next = round.next()) addresses.add(next.get().http());
+        for (Optional<ServerAddress> next = round.next(); next.isPresent(); next = round.next())
+            addresses.add(next.get().http());
         return addresses;
     }
 
@@ -234,7 +270,8 @@ final class MasterClient implements AutoCloseable {
     private AssignResponse assign(ServerAddress master, AssignRequest request, Duration limit) {
         if (options.behavior().assignByStream() && !withoutAssignStream.contains(master)) {
             try {
-                return streams.computeIfAbsent(master, to -> new AssignStream(() -> SeaweedGrpc.newStub(channels.to(to))))
+                return streams.computeIfAbsent(
+                                master, to -> new AssignStream(() -> SeaweedGrpc.newStub(channels.to(to))))
                         .send(request, limit);
             } catch (StatusRuntimeException failed) {
                 if (failed.getStatus().getCode() != Status.Code.UNIMPLEMENTED) throw failed;
@@ -258,7 +295,8 @@ final class MasterClient implements AutoCloseable {
         long startNanos = options.ticker().nanos();
         Set<ServerAddress> timedOut = new HashSet<>();
         for (int tries = 1; ; tries++) {
-            MasterSelector round = new MasterSelector(options.masters(), first().filter(master -> !timedOut.contains(master)), timedOut);
+            MasterSelector round = new MasterSelector(
+                    options.masters(), first().filter(master -> !timedOut.contains(master)), timedOut);
             Duration limit = limit(tries == 1 && hasOtherMasters() ? FIRST_ROUND_TIMEOUT : ATTEMPT_TIMEOUT);
             StatusRuntimeException last = null;
             for (Optional<ServerAddress> next = round.next(); next.isPresent(); next = round.next()) {
@@ -280,7 +318,8 @@ final class MasterClient implements AutoCloseable {
                         timedOut.add(master);
                         follower.reportTimeout(master);
                     }
-                    if (failed.getStatus().getCode() == Status.Code.UNAVAILABLE) leaderHint(master, failed).ifPresent(round::tryLeader);
+                    if (failed.getStatus().getCode() == Status.Code.UNAVAILABLE)
+                        leaderHint(master, failed).ifPresent(round::tryLeader);
                 }
             }
             Optional<Duration> wait = retry.waitAfter(tries, elapsed(startNanos));
@@ -309,7 +348,8 @@ final class MasterClient implements AutoCloseable {
         if (!NotLeader.is(failed.getStatus())) return Optional.empty();
         try {
             String named = stub(master, limit(HINT_TIMEOUT))
-                    .getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance()).getLeader();
+                    .getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance())
+                    .getLeader();
             return named.isEmpty() ? Optional.empty() : Optional.of(ServerAddress.parse(named));
         } catch (StatusRuntimeException | IllegalArgumentException unknown) {
             return Optional.empty();
@@ -318,13 +358,16 @@ final class MasterClient implements AutoCloseable {
 
     private KelpException noMasterAvailable(String what, Duration retryTimeout, @Nullable StatusRuntimeException last) {
         String reason = last == null ? "no master available" : GrpcStatusText.of(last.getStatus());
-        return new KelpException(what + " failed on every master of " + options.masters() + " for " + retryTimeout.toSeconds()
-                + " s, last with: " + reason + "; check that a master runs there and can be reached",
-                last, KelpException.Reason.UNAVAILABLE);
+        return new KelpException(
+                what + " failed on every master of " + options.masters() + " for " + retryTimeout.toSeconds()
+                        + " s, last with: " + reason + "; check that a master runs there and can be reached",
+                last,
+                KelpException.Reason.UNAVAILABLE);
     }
 
     private SeaweedBlockingStub stub(ServerAddress master, Duration limit) {
-        return SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
+        return SeaweedGrpc.newBlockingStub(channels.to(master))
+                .withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private Duration limit(Duration maxTimeout) {
@@ -343,6 +386,7 @@ final class MasterClient implements AutoCloseable {
     private static KelpException failure(String what, ServerAddress master, StatusRuntimeException failed) {
         String reason = failed.getStatus().getDescription();
         String description = reason == null ? failed.getStatus().getCode().toString() : reason;
-        return KelpException.rejected(what + " rejected by master " + master + ": " + description, failed, ErrorCode.of(failed), description);
+        return KelpException.rejected(
+                what + " rejected by master " + master + ": " + description, failed, ErrorCode.of(failed), description);
     }
 }

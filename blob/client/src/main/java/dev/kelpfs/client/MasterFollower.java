@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class MasterFollower implements AutoCloseable {
     /** Timeout for a master's first message. */
     private static final Duration FIRST_MESSAGE_TIMEOUT = Duration.ofSeconds(5);
+
     private static final Duration RECONNECT_BACKOFF = Duration.ofSeconds(1);
     /** SeaweedFS masters do not mark the end of the initial locations, so they are assumed complete after this time. */
     private static final Duration INITIAL_LOCATIONS_TIME = Duration.ofSeconds(2);
@@ -44,6 +45,7 @@ final class MasterFollower implements AutoCloseable {
     private volatile @Nullable Session session;
     /** Masters that did not respond, to be tried last in the next round. */
     private volatile Set<ServerAddress> unresponsive = Set.of();
+
     private volatile boolean complete;
 
     /**
@@ -53,7 +55,11 @@ final class MasterFollower implements AutoCloseable {
      * @param headers adds the data for which the messages have no field
      */
     MasterFollower(
-            List<ServerAddress> masters, RpcChannels channels, VolumeLocationMap map, KeepConnectedRequest hello, ClientInterceptor headers,
+            List<ServerAddress> masters,
+            RpcChannels channels,
+            VolumeLocationMap map,
+            KeepConnectedRequest hello,
+            ClientInterceptor headers,
             Ticker ticker) {
         this.masters = masters;
         this.channels = channels;
@@ -124,7 +130,10 @@ final class MasterFollower implements AutoCloseable {
     private Optional<ServerAddress> follow(ServerAddress master) throws InterruptedException {
         Session open = new Session(master);
         session = open;
-        SeaweedGrpc.newStub(channels.to(master)).withInterceptors(headers).keepConnected(open).onNext(hello);
+        SeaweedGrpc.newStub(channels.to(master))
+                .withInterceptors(headers)
+                .keepConnected(open)
+                .onNext(hello);
         try {
             if (!open.started.await(FIRST_MESSAGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) open.cancel();
             open.ended.await();
@@ -184,7 +193,9 @@ final class MasterFollower implements AutoCloseable {
         }
 
         boolean isOlderThan(Duration time) {
-            return started.getCount() == 0 && ended.getCount() > 0 && ticker.since(firstMessageNanos).compareTo(time) > 0;
+            return started.getCount() == 0
+                    && ended.getCount() > 0
+                    && ticker.since(firstMessageNanos).compareTo(time) > 0;
         }
 
         private void onLeaderReported(String text) {

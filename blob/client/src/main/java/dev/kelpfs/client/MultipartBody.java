@@ -24,8 +24,11 @@ final class MultipartBody {
      * Returns the complete form. Its length is known, so the server can reject an oversized upload before reading it.
      */
     BodyPublisher of(String name, String mime, boolean gzipped, Content.Repeatable content) {
-        StringBuilder head = new StringBuilder("--").append(boundary)
-                .append("\r\nContent-Disposition: form-data; name=\"file\"; filename=\"").append(escaped(name)).append("\"\r\n");
+        StringBuilder head = new StringBuilder("--")
+                .append(boundary)
+                .append("\r\nContent-Disposition: form-data; name=\"file\"; filename=\"")
+                .append(escaped(name))
+                .append("\"\r\n");
         if (!mime.isEmpty()) head.append("Content-Type: ").append(oneLine(mime)).append("\r\n");
         if (gzipped) head.append("Content-Encoding: gzip\r\n");
         head.append("\r\n");

@@ -22,8 +22,14 @@ public final class NewFile {
     private final LongConsumer onStored;
 
     private NewFile(
-            Content content, String name, String mime, Optional<Instant> modified, Map<String, String> pairs, boolean synced,
-            boolean gzipped, LongConsumer onStored) {
+            Content content,
+            String name,
+            String mime,
+            Optional<Instant> modified,
+            Map<String, String> pairs,
+            boolean synced,
+            boolean gzipped,
+            LongConsumer onStored) {
         this.content = content;
         this.name = name;
         this.mime = mime;
@@ -35,7 +41,7 @@ public final class NewFile {
     }
 
     private static NewFile holding(Content content, String name, Optional<Instant> modified) {
-        return new NewFile(content, name, "", modified, Map.of(), false, false, bytes -> { });
+        return new NewFile(content, name, "", modified, Map.of(), false, false, bytes -> {});
     }
 
     /** Creates a file from an array, which must not be modified until the upload completes. */
@@ -87,7 +93,8 @@ public final class NewFile {
      */
     public NewFile with(String pairName, String value) {
         if (!pairName.matches("[A-Za-z0-9-]+")) {
-            throw new IllegalArgumentException("pair name must contain only letters, digits and dashes, got \"" + pairName + "\"");
+            throw new IllegalArgumentException(
+                    "pair name must contain only letters, digits and dashes, got \"" + pairName + "\"");
         }
         if (!value.chars().allMatch(c -> c >= ' ' && c < 0x7f)) {
             throw new IllegalArgumentException("the value of " + pairName + " must be printable ASCII");

@@ -11,10 +11,17 @@ import dev.kelpfs.core.Ttl;
  * @param growth the number of volumes to create if none match
  */
 public record Placement(
-        CollectionName collection, String replication, Ttl ttl, DiskType diskType, String dataCenter, String rack, String node,
+        CollectionName collection,
+        String replication,
+        Ttl ttl,
+        DiskType diskType,
+        String dataCenter,
+        String rack,
+        String node,
         int growth) {
     /** The default collection, the master's default replication, and no TTL. */
-    public static final Placement DEFAULT = new Placement(CollectionName.DEFAULT, "", Ttl.NONE, DiskType.HDD, "", "", "", 0);
+    public static final Placement DEFAULT =
+            new Placement(CollectionName.DEFAULT, "", Ttl.NONE, DiskType.HDD, "", "", "", 0);
 
     public Placement inCollection(String name) {
         return new Placement(new CollectionName(name), replication, ttl, diskType, dataCenter, rack, node, growth);

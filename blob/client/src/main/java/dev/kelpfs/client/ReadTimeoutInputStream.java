@@ -32,11 +32,13 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
     private final Duration timeout;
     /** Holds at most the requested batches and the end marker. */
     private final BlockingQueue<List<ByteBuffer>> arrived = new LinkedBlockingQueue<>();
+
     private final Deque<ByteBuffer> current = new ArrayDeque<>();
     private boolean ended;
 
     @GuardedBy("this")
     private Flow.@Nullable Subscription subscription;
+
     @GuardedBy("this")
     private boolean closed;
     /** Written before the end marker is queued. */

@@ -30,6 +30,7 @@ final class ResumableInputStream extends InputStream {
     private final long end;
     /** Running checksum of a whole-file read, or null for a range read. */
     private final @Nullable CRC32C checksum;
+
     private InputStream in;
     private long position;
     private int resumptions;
@@ -87,7 +88,10 @@ final class ResumableInputStream extends InputStream {
     }
 
     private void resume(IOException broken) throws IOException {
-        boolean possible = end > position && !closed && resumptions < MAX_RESUMPTIONS && !Thread.currentThread().isInterrupted();
+        boolean possible = end > position
+                && !closed
+                && resumptions < MAX_RESUMPTIONS
+                && !Thread.currentThread().isInterrupted();
         if (!possible) throw broken;
         resumptions++;
         in.close();
@@ -123,7 +127,8 @@ final class ResumableInputStream extends InputStream {
                 resume(broken);
                 return;
             }
-            if (count == 0) throw new IOException("the other replica has only " + (position - left) + " bytes of the file");
+            if (count == 0)
+                throw new IOException("the other replica has only " + (position - left) + " bytes of the file");
             again.update(piece, 0, count);
             left -= count;
         }

@@ -39,12 +39,14 @@ final class TokenProvider {
      *
      * @param ownReadTokens signs read tokens locally; returns the empty string if there is no key
      */
-    TokenProvider(MasterClient masters, Function<FileId, String> ownReadTokens, ClientOptions options, Executor threads) {
+    TokenProvider(
+            MasterClient masters, Function<FileId, String> ownReadTokens, ClientOptions options, Executor threads) {
         this.masters = masters;
         this.ownReadTokens = ownReadTokens;
         this.timeout = options.requestTimeout();
         this.scheme = options.tls().http().scheme();
-        this.http = new LazyHttpClient(options.tls().http().client().connectTimeout(CONNECT_TIMEOUT).executor(threads));
+        this.http = new LazyHttpClient(
+                options.tls().http().client().connectTimeout(CONNECT_TIMEOUT).executor(threads));
     }
 
     /** Returns a write token for a file, or the empty string if no server has required one yet. */
@@ -87,12 +89,14 @@ final class TokenProvider {
             Duration limit = time.share(steps--, timeout);
             URI lookUp = URI.create(scheme + master + "/dir/lookup?fileId=" + id + "&read=yes");
             try {
-                HttpResponse<Void> response =
-                        http.get().send(HttpRequest.newBuilder(lookUp).timeout(limit).build(), BodyHandlers.discarding());
+                HttpResponse<Void> response = http.get()
+                        .send(HttpRequest.newBuilder(lookUp).timeout(limit).build(), BodyHandlers.discarding());
                 String header = response.headers().firstValue("Authorization").orElse("");
-                if (response.statusCode() == 200) return header.startsWith(SCHEME) ? header.substring(SCHEME.length()) : "";
+                if (response.statusCode() == 200)
+                    return header.startsWith(SCHEME) ? header.substring(SCHEME.length()) : "";
                 last = new IOException(lookUp + " returned " + response.statusCode());
-                if (response.statusCode() == TOO_MANY_REQUESTS || response.statusCode() == UNAVAILABLE) overload = response.statusCode();
+                if (response.statusCode() == TOO_MANY_REQUESTS || response.statusCode() == UNAVAILABLE)
+                    overload = response.statusCode();
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 throw new KelpException("read token request for " + id + " was interrupted", interrupted);
@@ -101,6 +105,8 @@ final class TokenProvider {
             }
         }
         String reason = "no master issued a read token for " + id + ": " + last;
-        throw overload == 0 ? new KelpException(reason, last, KelpException.Reason.UNAVAILABLE) : new KelpException(reason, overload);
+        throw overload == 0
+                ? new KelpException(reason, last, KelpException.Reason.UNAVAILABLE)
+                : new KelpException(reason, overload);
     }
 }

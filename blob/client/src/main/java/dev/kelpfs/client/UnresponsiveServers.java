@@ -21,7 +21,11 @@ public final class UnresponsiveServers {
 
     public UnresponsiveServers(Ticker ticker) {
         this.unresponsive = Caffeine.newBuilder()
-                .maximumSize(MAX_SERVERS).expireAfterWrite(TTL).ticker(ticker::nanos).executor(Runnable::run).build();
+                .maximumSize(MAX_SERVERS)
+                .expireAfterWrite(TTL)
+                .ticker(ticker::nanos)
+                .executor(Runnable::run)
+                .build();
     }
 
     /**

@@ -23,10 +23,13 @@ final class VolumeLocationMap {
     private record Entry(long generation, List<Location> servers) {}
 
     private final int maxVolumes;
+
     @GuardedBy("this")
     private final Map<Integer, Entry> normal = new HashMap<>();
+
     @GuardedBy("this")
     private final Map<Integer, Entry> erasureCoded = new HashMap<>();
+
     private long generation;
 
     /**
@@ -55,8 +58,10 @@ final class VolumeLocationMap {
     /** Applies a message from the current stream. A volume listed as both new and deleted is kept. */
     synchronized void apply(VolumeLocation change) {
         Location server = new Location(
-                change.getUrl(), change.getPublicUrl().isEmpty() ? change.getUrl() : change.getPublicUrl(),
-                change.getGrpcPort(), change.getDataCenter());
+                change.getUrl(),
+                change.getPublicUrl().isEmpty() ? change.getUrl() : change.getPublicUrl(),
+                change.getGrpcPort(),
+                change.getDataCenter());
         change(normal, server, change.getNewVidsList(), change.getDeletedVidsList());
         change(erasureCoded, server, change.getNewEcVidsList(), change.getDeletedEcVidsList());
     }

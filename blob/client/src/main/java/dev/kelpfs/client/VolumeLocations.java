@@ -55,7 +55,8 @@ final class VolumeLocations {
                 .ticker(options.ticker()::nanos)
                 .executor(Runnable::run)
                 .build();
-        this.pendingLookups = Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+        this.pendingLookups =
+                Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
     }
 
     /**
@@ -140,7 +141,8 @@ final class VolumeLocations {
             Thread.currentThread().interrupt();
             throw new KelpException("lookup of " + volume + " was interrupted", interrupted);
         }
-        throw KelpException.unavailable("lookup of " + volume + " timed out; check that a master is running and reachable");
+        throw KelpException.unavailable(
+                "lookup of " + volume + " timed out; check that a master is running and reachable");
     }
 
     /** Shuffles the servers to spread the load; those in the client's data center come first. */

@@ -18,6 +18,7 @@ final class VolumeServerClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** Minimum expected upload rate. */
     private static final long MIN_BYTES_PER_SECOND = 1 << 20;
+
     private static final int MAX_REASON_BYTES = 1000;
 
     private final LazyHttpClient http;
@@ -25,7 +26,9 @@ final class VolumeServerClient {
 
     VolumeServerClient(ClientOptions options, Executor threads) {
         this.options = options;
-        this.http = new LazyHttpClient(options.tls().http().client()
+        this.http = new LazyHttpClient(options.tls()
+                .http()
+                .client()
                 .connectTimeout(CONNECT_TIMEOUT)
                 .followRedirects(HttpClient.Redirect.NORMAL)
                 .executor(threads));
@@ -53,7 +56,10 @@ final class VolumeServerClient {
             } catch (IOException truncated) {
                 reason = "(error message truncated: " + truncated.getMessage() + ")";
             }
-            return new KelpException(request.method() + " " + request.uri() + " returned " + status + (reason.isEmpty() ? "" : ": " + reason), status);
+            return new KelpException(
+                    request.method() + " " + request.uri() + " returned " + status
+                            + (reason.isEmpty() ? "" : ": " + reason),
+                    status);
         }
 
         /** Drains a short remainder of the body, so that the connection can be reused. */
@@ -87,8 +93,7 @@ final class VolumeServerClient {
         // Source: docs/protocol/filer-http.md, Chunk proxy.
         String path = isThroughFiler() ? "/?proxyChunkId=" + pathAndQuery.replace('?', '&') : "/" + pathAndQuery;
         URI uri = URI.create(PublicUrl.of(options.tls().http().scheme(), addressOf(server), path));
-        HttpRequest.Builder builder = HttpRequest.newBuilder(uri)
-                .timeout(options.requestTimeout());
+        HttpRequest.Builder builder = HttpRequest.newBuilder(uri).timeout(options.requestTimeout());
         return token.isEmpty() ? builder : builder.header("Authorization", "Bearer " + token);
     }
 
@@ -114,8 +119,10 @@ final class VolumeServerClient {
     Response send(HttpRequest request, boolean large) throws KelpException {
         try {
             Duration idleTimeout = TimeLimit.shorter(options.requestTimeout(), TimeLimit.IDLE_TIMEOUT);
-            if (large && options.tls().http().tls().isEmpty()) return BlockingReads.get(request, CONNECT_TIMEOUT, idleTimeout);
-            HttpResponse<InputStream> response = http.get().send(request, head -> new ReadTimeoutInputStream(idleTimeout));
+            if (large && options.tls().http().tls().isEmpty())
+                return BlockingReads.get(request, CONNECT_TIMEOUT, idleTimeout);
+            HttpResponse<InputStream> response =
+                    http.get().send(request, head -> new ReadTimeoutInputStream(idleTimeout));
             return new Response(request, response.statusCode(), response.headers(), response.body());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

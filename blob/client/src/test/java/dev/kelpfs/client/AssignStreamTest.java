@@ -38,7 +38,8 @@ class AssignStreamTest {
     void threadsShareStreamAndGetUniqueIds() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
         List<Future<FileId>> futures = new ArrayList<>();
-        for (int i = 0; i < 200; i++) futures.add(threads.submit(() -> client.assign(Placement.DEFAULT, 1).id()));
+        for (int i = 0; i < 200; i++)
+            futures.add(threads.submit(() -> client.assign(Placement.DEFAULT, 1).id()));
         Set<FileId> ids = new HashSet<>();
         for (Future<FileId> id : futures) ids.add(id.get());
         threads.shutdown();
@@ -59,7 +60,8 @@ class AssignStreamTest {
     void rejectionIsFinalAndNextAssignOpensNewStream() throws IOException {
         cluster.master.failures.add(Status.UNKNOWN.withDescription("unexpected replication type: abc"));
 
-        assertThatThrownBy(() -> client.assign(Placement.DEFAULT, 1)).hasMessageContaining("unexpected replication type: abc");
+        assertThatThrownBy(() -> client.assign(Placement.DEFAULT, 1))
+                .hasMessageContaining("unexpected replication type: abc");
         client.assign(Placement.DEFAULT, 1);
         assertThat(cluster.master.streams).hasValue(2);
     }

@@ -35,7 +35,8 @@ class BlockingReadsTest {
         new Random(1).nextBytes(content);
         System.arraycopy(content, 5, part, 0, part.length);
         cluster = new FakeCluster(2);
-        client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withRequestTimeout(Duration.ofSeconds(3))
+        client = KelpClient.connect(ClientOptions.of(cluster.masterAddress())
+                .withRequestTimeout(Duration.ofSeconds(3))
                 .near(cluster.server(0).dataCenter()));
         stored = client.put(NewFile.of(content), Placement.DEFAULT);
     }
@@ -52,7 +53,8 @@ class BlockingReadsTest {
         assertThat(PART.hasAtLeast(BlockingReads.MIN_BYTES + 1)).isFalse();
         assertThat(ByteRange.last(7).hasAtLeast(7)).isTrue();
         assertThat(ByteRange.last(7).hasAtLeast(8)).isFalse();
-        for (ByteRange other : List.of(ByteRange.from(0), new ByteRange("0-4,9-3000000"))) assertThat(other.hasAtLeast(1)).isFalse();
+        for (ByteRange other : List.of(ByteRange.from(0), new ByteRange("0-4,9-3000000")))
+            assertThat(other.hasAtLeast(1)).isFalse();
     }
 
     @Test
@@ -68,10 +70,13 @@ class BlockingReadsTest {
     @Test
     void handlesErrorsLikeSmallReads() throws IOException {
         cluster.failures.addAll(List.of(503, 500, 429));
-        assertThat(Arrays.equals(client.get(stored.id(), PART).orElseThrow().readAll(), part)).isTrue();
+        assertThat(Arrays.equals(client.get(stored.id(), PART).orElseThrow().readAll(), part))
+                .isTrue();
         assertThat(cluster.failures).isEmpty();
         assertThatThrownBy(() -> client.get(stored.id(), ByteRange.of(content.length, content.length)))
-                .isInstanceOfSatisfying(KelpException.class, rejected -> assertThat(rejected.httpStatus()).hasValue(416));
+                .isInstanceOfSatisfying(
+                        KelpException.class,
+                        rejected -> assertThat(rejected.httpStatus()).hasValue(416));
         client.delete(stored.id());
         assertThat(client.get(stored.id(), PART)).isEqualTo(Optional.empty());
     }
@@ -79,7 +84,9 @@ class BlockingReadsTest {
     @Test
     void avoidsUnresponsiveServer() throws IOException {
         cluster.server(0).hangs = true;
-        for (int i = 0; i < 4; i++) assertThat(Arrays.equals(client.get(stored.id(), PART).orElseThrow().readAll(), part)).isTrue();
+        for (int i = 0; i < 4; i++)
+            assertThat(Arrays.equals(client.get(stored.id(), PART).orElseThrow().readAll(), part))
+                    .isTrue();
         assertThat(cluster.server(0).hungRequests.get()).isPositive().isLessThan(4);
     }
 
@@ -116,7 +123,8 @@ class BlockingReadsTest {
     void stallMayExceedSocketTimeout() throws IOException {
         Duration second = Duration.ofSeconds(1);
         Duration pause = Duration.ofSeconds(3);
-        assertThat(new BlockingReads.Body(after(2), 1, second, pause).read(new byte[1])).isEqualTo(1);
+        assertThat(new BlockingReads.Body(after(2), 1, second, pause).read(new byte[1]))
+                .isEqualTo(1);
         assertThatThrownBy(() -> new BlockingReads.Body(after(3), 1, second, pause).read(new byte[1]))
                 .hasMessageContaining("no data received for 3000 ms");
         assertThatThrownBy(() -> new BlockingReads.Body(after(1), -1, second, pause).read(new byte[1]))
@@ -143,9 +151,14 @@ class BlockingReadsTest {
         boolean original = HttpURLConnection.getFollowRedirects();
         HttpURLConnection.setFollowRedirects(false);
         try {
-            HttpRequest request = HttpRequest.newBuilder(URI.create(address + "/here")).header("Range", "bytes=" + PART.header()).build();
-            try (InputStream body = BlockingReads.get(request, Duration.ofSeconds(30), Duration.ofSeconds(30)).body()) {
-                assertThat(body.readAllBytes()).asString(StandardCharsets.US_ASCII).isEqualTo("bytes=" + PART.header());
+            HttpRequest request = HttpRequest.newBuilder(URI.create(address + "/here"))
+                    .header("Range", "bytes=" + PART.header())
+                    .build();
+            try (InputStream body = BlockingReads.get(request, Duration.ofSeconds(30), Duration.ofSeconds(30))
+                    .body()) {
+                assertThat(body.readAllBytes())
+                        .asString(StandardCharsets.US_ASCII)
+                        .isEqualTo("bytes=" + PART.header());
             }
         } finally {
             HttpURLConnection.setFollowRedirects(original);

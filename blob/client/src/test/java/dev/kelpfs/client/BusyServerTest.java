@@ -61,14 +61,22 @@ class BusyServerTest {
     @Test
     void serverRequestsFailFastInLongOutage() throws IOException {
         AtomicLong nanos = new AtomicLong();
-        ClientOptions defaults = ClientOptions.of(cluster.masterAddress()).forServer().withoutFollowing();
+        ClientOptions defaults =
+                ClientOptions.of(cluster.masterAddress()).forServer().withoutFollowing();
         // The clock advances one second on every read.
-        ClientOptions options = new ClientOptions(defaults.masters(), defaults.retryTimeout(), defaults.requestTimeout(), defaults.chunks(),
-                defaults.behavior(), () -> nanos.addAndGet(1_000_000_000));
+        ClientOptions options = new ClientOptions(
+                defaults.masters(),
+                defaults.retryTimeout(),
+                defaults.requestTimeout(),
+                defaults.chunks(),
+                defaults.behavior(),
+                () -> nanos.addAndGet(1_000_000_000));
         try (KelpClient client = KelpClient.connect(options)) {
             for (int outage = 0; outage < 2; outage++) {
                 cluster.master.failures.addAll(Collections.nCopies(100, Status.UNAVAILABLE));
-                assertThat(attemptsUntilFailure(client)).as("the master may recover soon").isGreaterThan(1);
+                assertThat(attemptsUntilFailure(client))
+                        .as("the master may recover soon")
+                        .isGreaterThan(1);
                 assertThat(attemptsUntilFailure(client)).isEqualTo(1);
                 cluster.master.failures.clear();
                 client.assign(Placement.DEFAULT, 1);

@@ -33,7 +33,8 @@ class ChunksTest {
     @BeforeEach
     void start() throws IOException {
         cluster = new FakeCluster(1);
-        client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withChunksOf(CHUNK).withParallelChunks(2));
+        client = KelpClient.connect(
+                ClientOptions.of(cluster.masterAddress()).withChunksOf(CHUNK).withParallelChunks(2));
     }
 
     @AfterEach
@@ -51,22 +52,31 @@ class ChunksTest {
         assertThat(stored.bytes()).isEqualTo(content.length);
         assertThat(stored.chunks()).isEqualTo(5);
         assertComplete(stored.id(), "large.bin");
-        assertThat(cluster.files.values().stream().map(StoredForm::query)).allMatch(query -> query.contains("fsync=true"));
-        assertThat(cluster.master.assigns).hasSize(6).allMatch(assign -> assign.getCollection().equals("c"));
+        assertThat(cluster.files.values().stream().map(StoredForm::query))
+                .allMatch(query -> query.contains("fsync=true"));
+        assertThat(cluster.master.assigns)
+                .hasSize(6)
+                .allMatch(assign -> assign.getCollection().equals("c"));
     }
 
     @Test
     void doesNotChunkFileAtLimit() throws IOException {
-        assertThat(client.put(NewFile.of(new byte[CHUNK]), Placement.DEFAULT).chunks()).isZero();
-        assertThat(client.put(NewFile.of(new byte[CHUNK + 1]), Placement.DEFAULT).chunks()).isEqualTo(2);
-        try (KelpClient whole = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withChunksOf(0))) {
-            assertThat(whole.put(NewFile.of(content), Placement.DEFAULT).chunks()).isZero();
+        assertThat(client.put(NewFile.of(new byte[CHUNK]), Placement.DEFAULT).chunks())
+                .isZero();
+        assertThat(client.put(NewFile.of(new byte[CHUNK + 1]), Placement.DEFAULT)
+                        .chunks())
+                .isEqualTo(2);
+        try (KelpClient whole =
+                KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withChunksOf(0))) {
+            assertThat(whole.put(NewFile.of(content), Placement.DEFAULT).chunks())
+                    .isZero();
         }
     }
 
     @Test
     void storesStreamOfUnknownLength() throws IOException {
-        StoredFile large = client.put(NewFile.of(new ByteArrayInputStream(content)).named("s"), Placement.DEFAULT);
+        StoredFile large =
+                client.put(NewFile.of(new ByteArrayInputStream(content)).named("s"), Placement.DEFAULT);
         assertThat(large.chunks()).isEqualTo(5);
         assertComplete(large.id(), "s");
         StoredFile small = client.put(NewFile.of(new ByteArrayInputStream(new byte[5])), Placement.DEFAULT);
@@ -76,19 +86,23 @@ class ChunksTest {
 
     @Test
     void storesManifestUnderAssignedId() throws IOException {
-        Assignment assignment = client.assign(Placement.DEFAULT.inCollection("c"), 2).at(1);
+        Assignment assignment =
+                client.assign(Placement.DEFAULT.inCollection("c"), 2).at(1);
 
         StoredFile stored = client.upload(assignment, NewFile.of(content).named("x"));
 
         assertThat(stored.id()).isEqualTo(assignment.id());
         assertThat(cluster.files.get("/" + assignment.path()).query()).isEqualTo("cm=true");
-        assertThat(cluster.master.assigns).hasSize(6).allMatch(assign -> assign.getCollection().equals("c"));
+        assertThat(cluster.master.assigns)
+                .hasSize(6)
+                .allMatch(assign -> assign.getCollection().equals("c"));
     }
 
     @Test
     void retriesFailedChunkElsewhere() throws IOException {
         cluster.failures.add(500);
-        assertComplete(client.put(NewFile.of(content).named("x"), Placement.DEFAULT).id(), "x");
+        assertComplete(
+                client.put(NewFile.of(content).named("x"), Placement.DEFAULT).id(), "x");
     }
 
     @Test
@@ -101,10 +115,13 @@ class ChunksTest {
             }
         });
 
-        assertThatThrownBy(() -> client.put(NewFile.of(failsLater), Placement.DEFAULT)).hasMessageContaining("the disk is gone");
+        assertThatThrownBy(() -> client.put(NewFile.of(failsLater), Placement.DEFAULT))
+                .hasMessageContaining("the disk is gone");
 
         // Chunks whose upload had not started when the source failed are never sent.
-        long sent = cluster.requests.stream().filter(request -> request.startsWith("POST")).count();
+        long sent = cluster.requests.stream()
+                .filter(request -> request.startsWith("POST"))
+                .count();
         assertThat(cluster.batchDeleted).isNotEmpty().hasSize((int) sent);
         assertThat(cluster.files.values()).noneMatch(file -> file.query().contains("cm="));
     }
@@ -119,7 +136,9 @@ class ChunksTest {
         assertThat(cluster.batchDeleted).hasSize(1);
 
         Files.write(path, new Seed(5).bytes(10 * CHUNK));
-        assertThat(client.put(file, Placement.DEFAULT).bytes()).as("appended data is not read").isEqualTo(content.length);
+        assertThat(client.put(file, Placement.DEFAULT).bytes())
+                .as("appended data is not read")
+                .isEqualTo(content.length);
     }
 
     private void assertComplete(FileId id, String name) throws IOException {

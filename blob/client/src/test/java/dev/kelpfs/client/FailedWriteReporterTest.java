@@ -26,7 +26,12 @@ class FailedWriteReporterTest {
         cluster = new FakeCluster(2);
         ClientOptions defaults = ClientOptions.of(cluster.masterAddress());
         client = KelpClient.connect(new ClientOptions(
-                defaults.masters(), Duration.ZERO, defaults.requestTimeout(), defaults.chunks(), defaults.behavior(), nanos::get));
+                defaults.masters(),
+                Duration.ZERO,
+                defaults.requestTimeout(),
+                defaults.chunks(),
+                defaults.behavior(),
+                nanos::get));
     }
 
     @AfterEach
@@ -47,7 +52,8 @@ class FailedWriteReporterTest {
         Await.until("the server is reported", Await.MAX_TIMEOUT, () -> !cluster.reported.isEmpty());
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         failToStore();
-        Await.until("the server is reported again a second later", Await.MAX_TIMEOUT, () -> cluster.reported.size() == 2);
+        Await.until(
+                "the server is reported again a second later", Await.MAX_TIMEOUT, () -> cluster.reported.size() == 2);
         assertThat(cluster.reported).containsOnly(cluster.server(0).url());
     }
 
@@ -74,6 +80,8 @@ class FailedWriteReporterTest {
         }
         // Once the master has stopped, it has received all reports.
         cluster.stopMaster();
-        assertThat(cluster.reported).as("reporting stops after the UNIMPLEMENTED response").hasSizeLessThan(ROUNDS);
+        assertThat(cluster.reported)
+                .as("reporting stops after the UNIMPLEMENTED response")
+                .hasSizeLessThan(ROUNDS);
     }
 }

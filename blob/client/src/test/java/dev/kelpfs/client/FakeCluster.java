@@ -30,6 +30,7 @@ final class FakeCluster implements AutoCloseable {
     final Queue<Integer> cuts = new ConcurrentLinkedQueue<>();
     /** If true, the data sent before an abort is corrupted. */
     volatile boolean corruptsBeforeCut;
+
     final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     final List<String> batchDeleted = Collections.synchronizedList(new ArrayList<>());
     final Map<String, StoredForm> files = new ConcurrentHashMap<>();
@@ -59,7 +60,8 @@ final class FakeCluster implements AutoCloseable {
 
     private RpcServer serveMaster(int port) throws IOException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        return RpcServer.start(runtime, RpcServerOptions.on(List.of(address)), List.of(master, new Reports()), () -> "id");
+        return RpcServer.start(
+                runtime, RpcServerOptions.on(List.of(address)), List.of(master, new Reports()), () -> "id");
     }
 
     private final class Reports extends MastersGrpc.MastersImplBase {

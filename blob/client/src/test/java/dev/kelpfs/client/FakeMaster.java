@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoCloseable {
     /** Failures to return for the next requests; each is used once. */
     final Queue<Status> failures = new ConcurrentLinkedQueue<>();
+
     final List<AssignRequest> assigns = Collections.synchronizedList(new ArrayList<>());
     final AtomicInteger lookups = new AtomicInteger();
     final AtomicInteger streams = new AtomicInteger();
@@ -53,7 +54,8 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
         holders = List.copyOf(all);
         http = HttpServer.create(FakeCluster.loopback(), 0);
         http.createContext("/dir/lookup", exchange -> {
-            boolean reading = String.valueOf(exchange.getRequestURI().getQuery()).contains("read=yes");
+            boolean reading =
+                    String.valueOf(exchange.getRequestURI().getQuery()).contains("read=yes");
             if (reading) exchange.getResponseHeaders().add("Authorization", "Bearer " + cluster.token);
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
@@ -116,7 +118,9 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
                 if (failure == null) {
                     responses.onNext(assigned(request));
                 } else if (failure.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-                    responses.onNext(AssignResponse.newBuilder().setError(failure.toString()).build());
+                    responses.onNext(AssignResponse.newBuilder()
+                            .setError(failure.toString())
+                            .build());
                 } else {
                     over = true;
                     responses.onError(failure.asRuntimeException());
@@ -138,9 +142,13 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
     private AssignResponse assigned(AssignRequest request) {
         String fid = String.format("3,%02x637037d6", nextKey.getAndIncrement());
         AssignResponse.Builder response = AssignResponse.newBuilder()
-                .setFid(fid).setCount(request.getCount()).setAuth(cluster.token)
+                .setFid(fid)
+                .setCount(request.getCount())
+                .setAuth(cluster.token)
                 .setLocation(cluster.server(holders.get(0)).location());
-        holders.stream().skip(1).forEach(server -> response.addReplicas(cluster.server(server).location()));
+        holders.stream()
+                .skip(1)
+                .forEach(server -> response.addReplicas(cluster.server(server).location()));
         return response.build();
     }
 
@@ -151,9 +159,14 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
         for (String requested : request.getVolumeOrFileIdsList()) {
             String volume = requested.split(",")[0];
             VolumeIdLocation.Builder entry = VolumeIdLocation.newBuilder().setVolumeOrFileId(volume);
-            if (volume.equals("3")) holders.forEach(server -> entry.addLocations(cluster.server(server).location()));
-            else entry.setError(volume.equals("5") ? "volume id 5 is only on disconnected servers (10.0.0.9:8080); start one of them"
-                    : "volume id " + volume + " not found");
+            if (volume.equals("3"))
+                holders.forEach(
+                        server -> entry.addLocations(cluster.server(server).location()));
+            else
+                entry.setError(
+                        volume.equals("5")
+                                ? "volume id 5 is only on disconnected servers (10.0.0.9:8080); start one of them"
+                                : "volume id " + volume + " not found");
             if (requested.contains(",")) entry.setAuth(writeToken.isEmpty() ? cluster.token : writeToken);
             found.addVolumeIdLocations(entry);
         }
@@ -164,7 +177,8 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
     @Override
     public void getMasterConfiguration(
             GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> response) {
-        response.onNext(GetMasterConfigurationResponse.newBuilder().setLeader(leader).build());
+        response.onNext(
+                GetMasterConfigurationResponse.newBuilder().setLeader(leader).build());
         response.onCompleted();
     }
 
@@ -197,7 +211,8 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements AutoClosea
     /** Returns a location message for one server. */
     VolumeLocation.Builder at(int server) {
         return VolumeLocation.newBuilder()
-                .setUrl(cluster.server(server).url()).setGrpcPort(cluster.server(server).grpcPort())
+                .setUrl(cluster.server(server).url())
+                .setGrpcPort(cluster.server(server).grpcPort())
                 .setDataCenter(cluster.server(server).dataCenter());
     }
 

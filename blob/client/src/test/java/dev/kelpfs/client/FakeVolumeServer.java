@@ -41,7 +41,10 @@ final class FakeVolumeServer implements AutoCloseable {
         http.setExecutor(threads);
         http.start();
         rpc = RpcServer.start(
-                runtime, RpcServerOptions.on(List.of(FakeCluster.loopback())), List.of(new Administration()), () -> "id");
+                runtime,
+                RpcServerOptions.on(List.of(FakeCluster.loopback())),
+                List.of(new Administration()),
+                () -> "id");
         httpPort = http.getAddress().getPort();
         grpcPort = rpc.port();
     }
@@ -51,8 +54,12 @@ final class FakeVolumeServer implements AutoCloseable {
     }
 
     Location location() {
-        return Location.newBuilder().setUrl(url()).setPublicUrl("localhost:" + httpPort)
-                .setGrpcPort(grpcPort).setDataCenter(dataCenter()).build();
+        return Location.newBuilder()
+                .setUrl(url())
+                .setPublicUrl("localhost:" + httpPort)
+                .setGrpcPort(grpcPort)
+                .setDataCenter(dataCenter())
+                .build();
     }
 
     /** Returns a data center name unique to this server. */
@@ -82,7 +89,8 @@ final class FakeVolumeServer implements AutoCloseable {
                 new CountDownLatch(1).await();
             }
             String path = exchange.getRequestURI().getPath();
-            boolean deletedToo = "readDeleted=true".equals(exchange.getRequestURI().getQuery());
+            boolean deletedToo =
+                    "readDeleted=true".equals(exchange.getRequestURI().getQuery());
             cluster.requests.add(exchange.getRequestMethod() + " " + path + (deletedToo ? "?readDeleted=true" : ""));
             byte[] body = exchange.getRequestBody().readAllBytes();
             Integer failure = cluster.failures.poll();
@@ -145,7 +153,8 @@ final class FakeVolumeServer implements AutoCloseable {
 
     private void part(HttpExchange exchange, byte[] content, String range) throws IOException {
         int dash = range.indexOf('-');
-        int from = dash == 0 ? Math.max(0, content.length - Integer.parseInt(range.substring(1)))
+        int from = dash == 0
+                ? Math.max(0, content.length - Integer.parseInt(range.substring(1)))
                 : Integer.parseInt(range.substring(0, dash));
         boolean open = dash == 0 || dash == range.length() - 1;
         int end = open ? content.length : Math.min(content.length, Integer.parseInt(range.substring(dash + 1)) + 1);
@@ -189,8 +198,10 @@ final class FakeVolumeServer implements AutoCloseable {
             StoredForm file = cluster.files.get("/" + id);
             DeleteResult.Builder result = DeleteResult.newBuilder().setFileId(id);
             if (file == null) return result.setStatus(404).setError("not found").build();
-            if (file.query().contains("cm=true")) return result.setStatus(406).setError("ChunkManifest").build();
-            if (id.endsWith("00000bad")) return result.setStatus(500).setError("injected failure").build();
+            if (file.query().contains("cm=true"))
+                return result.setStatus(406).setError("ChunkManifest").build();
+            if (id.endsWith("00000bad"))
+                return result.setStatus(500).setError("injected failure").build();
             // Real servers do not forward a batch delete, so each deletes only its own replica.
             cluster.batchDeleted.add(id + " at " + url());
             return result.setStatus(202).build();

@@ -47,7 +47,9 @@ class FollowTest {
         assertThat(urls(map, 3)).containsExactly("a:1", "b:1");
 
         map.begin();
-        assertThat(urls(map, 3)).as("still readable until the new stream reports it").containsExactly("a:1", "b:1");
+        assertThat(urls(map, 3))
+                .as("still readable until the new stream reports it")
+                .containsExactly("a:1", "b:1");
         map.apply(at("c:1").addNewVids(3).build());
         assertThat(urls(map, 3)).containsExactly("c:1");
         for (int i = 0; i < 5; i++) map.begin();
@@ -73,14 +75,25 @@ class FollowTest {
         ExecutorService threads = Executors.newCachedThreadPool();
         RpcRuntime runtime = RpcRuntime.start(1, threads);
         AtomicLong nanos = new AtomicLong();
-        try (FakeCluster cluster = new FakeCluster(1); RpcChannels channels = new RpcChannels(runtime)) {
+        try (FakeCluster cluster = new FakeCluster(1);
+                RpcChannels channels = new RpcChannels(runtime)) {
             ClientOptions base = ClientOptions.of(cluster.masterAddress()).withRetryTimeout(Duration.ZERO);
             ClientOptions options = new ClientOptions(
-                    base.masters(), base.retryTimeout(), base.requestTimeout(), base.chunks(), base.behavior(), nanos::get);
+                    base.masters(),
+                    base.retryTimeout(),
+                    base.requestTimeout(),
+                    base.chunks(),
+                    base.behavior(),
+                    nanos::get);
             try (ClusterVolumeMap map = ClusterVolumeMap.follow(options, "mirror", "127.0.0.1:1", channels)) {
-                Await.until("the leader's locations arrive", LIMIT, () -> map.known(THREE).size() == 1);
+                Await.until(
+                        "the leader's locations arrive",
+                        LIMIT,
+                        () -> map.known(THREE).size() == 1);
                 assertThat(map.leader()).contains(cluster.masterAddress());
-                assertThat(map.isComplete()).as("the leader has not marked the end of its snapshot").isFalse();
+                assertThat(map.isComplete())
+                        .as("the leader has not marked the end of its snapshot")
+                        .isFalse();
                 Await.until("the client is registered as a follower", LIMIT, () -> cluster.master.followerCount() > 0);
                 cluster.master.send(KeepConnectedResponse.getDefaultInstance());
                 Await.until("the end of the snapshot arrives", LIMIT, map::isComplete);
@@ -106,12 +119,21 @@ class FollowTest {
         ExecutorService threads = Executors.newCachedThreadPool();
         RpcRuntime runtime = RpcRuntime.start(1, threads);
         AtomicLong nanos = new AtomicLong();
-        try (FakeCluster cluster = new FakeCluster(1); RpcChannels channels = new RpcChannels(runtime)) {
+        try (FakeCluster cluster = new FakeCluster(1);
+                RpcChannels channels = new RpcChannels(runtime)) {
             ClientOptions defaults = ClientOptions.of(cluster.masterAddress());
             ClientOptions options = new ClientOptions(
-                    defaults.masters(), defaults.retryTimeout(), defaults.requestTimeout(), defaults.chunks(), defaults.behavior(), nanos::get);
+                    defaults.masters(),
+                    defaults.retryTimeout(),
+                    defaults.requestTimeout(),
+                    defaults.chunks(),
+                    defaults.behavior(),
+                    nanos::get);
             try (ClusterVolumeMap map = ClusterVolumeMap.follow(options, "mirror", "127.0.0.1:1", channels)) {
-                Await.until("what the leader says is known", LIMIT, () -> map.known(THREE).size() == 1);
+                Await.until(
+                        "what the leader says is known",
+                        LIMIT,
+                        () -> map.known(THREE).size() == 1);
                 nanos.addAndGet(Duration.ofMillis(1900).toNanos());
                 assertThat(map.isComplete()).isFalse();
                 nanos.addAndGet(Duration.ofMillis(200).toNanos());
@@ -132,9 +154,13 @@ class FollowTest {
         map.apply(at("a:1").addDeletedVids(3).build());
         assertThat(urls(map, 3)).containsExactly("b:1");
         map.apply(at("b:1").addNewVids(3).addDeletedVids(3).build());
-        assertThat(urls(map, 3)).as("added and deleted in one message counts as present").containsExactly("b:1");
+        assertThat(urls(map, 3))
+                .as("added and deleted in one message counts as present")
+                .containsExactly("b:1");
         map.apply(at("c:1").addNewEcVids(3).build());
-        assertThat(urls(map, 3)).as("within one stream, the volume takes precedence over its shards").containsExactly("b:1");
+        assertThat(urls(map, 3))
+                .as("within one stream, the volume takes precedence over its shards")
+                .containsExactly("b:1");
         map.apply(at("b:1").addDeletedVids(3).build());
         assertThat(urls(map, 3)).containsExactly("c:1");
         map.forget(THREE, map.find(THREE));
@@ -165,7 +191,8 @@ class FollowTest {
     @Test
     void triesUnresponsiveMasterLast() {
         MasterSelector round = new MasterSelector(List.of(M1, M2, M3), Optional.empty(), Set.of(M1));
-        assertThat(List.of(round.next(), round.next(), round.next())).containsExactly(Optional.of(M2), Optional.of(M3), Optional.of(M1));
+        assertThat(List.of(round.next(), round.next(), round.next()))
+                .containsExactly(Optional.of(M2), Optional.of(M3), Optional.of(M1));
     }
 
     /**
@@ -177,7 +204,9 @@ class FollowTest {
         List<Integer> expected = List.of(1, 3);
         List<Integer> calls = List.of();
         for (int attempt = 0; attempt < 3 && !calls.equals(expected); attempt++) calls = assignWhileTheLeaderHangs();
-        assertThat(calls).as("calls to the hung master, which is then suspect even with an open stream, and to the healthy one").isEqualTo(expected);
+        assertThat(calls)
+                .as("calls to the hung master, which is then suspect even with an open stream, and to the healthy one")
+                .isEqualTo(expected);
     }
 
     /**
@@ -188,7 +217,8 @@ class FollowTest {
     private static List<Integer> assignWhileTheLeaderHangs() throws Exception {
         try (FakeCluster paused = new FakeCluster(1);
                 FakeCluster healthy = new FakeCluster(1);
-                KelpClient kelp = KelpClient.connect(ClientOptions.of(paused.masterAddress(), healthy.masterAddress()))) {
+                KelpClient kelp =
+                        KelpClient.connect(ClientOptions.of(paused.masterAddress(), healthy.masterAddress()))) {
             kelp.locate(THREE);
             Await.until("the client follows the first master", LIMIT, () -> paused.master.followerCount() == 1);
             paused.master.hangs = true;
@@ -214,8 +244,10 @@ class FollowTest {
             });
 
             int before = cluster.master.lookups.get();
-            assertThat(client.locate(THREE)).singleElement().satisfies(
-                    server -> assertThat(server.url()).isEqualTo(cluster.server(0).url()));
+            assertThat(client.locate(THREE))
+                    .singleElement()
+                    .satisfies(server ->
+                            assertThat(server.url()).isEqualTo(cluster.server(0).url()));
             assertThat(cluster.master.lookups).hasValue(before);
         }
     }
@@ -223,7 +255,8 @@ class FollowTest {
     @Test
     void nonFollowingClientLooksUpOnce() throws IOException {
         try (FakeCluster cluster = new FakeCluster(2);
-                KelpClient client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withoutFollowing())) {
+                KelpClient client = KelpClient.connect(
+                        ClientOptions.of(cluster.masterAddress()).withoutFollowing())) {
             FileId id = client.put(NewFile.of(new byte[1]), Placement.DEFAULT).id();
             for (int i = 0; i < 5; i++) client.get(id).orElseThrow().readAll();
             assertThat(cluster.master.lookups).hasValue(1);
@@ -234,7 +267,8 @@ class FollowTest {
     @Test
     void relocatesMovedVolume() throws IOException {
         try (FakeCluster cluster = new FakeCluster(2);
-                KelpClient client = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withoutFollowing())) {
+                KelpClient client = KelpClient.connect(
+                        ClientOptions.of(cluster.masterAddress()).withoutFollowing())) {
             cluster.master.holders = List.of(0);
             FileId id = client.put(NewFile.of(new byte[1]), Placement.DEFAULT).id();
             assertThat(client.get(id)).isPresent();
@@ -247,7 +281,8 @@ class FollowTest {
 
     @Test
     void followsReportedLeader() throws Exception {
-        try (FakeCluster follower = new FakeCluster(1); FakeCluster leading = new FakeCluster(1)) {
+        try (FakeCluster follower = new FakeCluster(1);
+                FakeCluster leading = new FakeCluster(1)) {
             follower.master.leader = leading.masterAddress().withBothPorts();
             try (KelpClient client = KelpClient.connect(ClientOptions.of(follower.masterAddress()))) {
                 client.locate(THREE);
@@ -263,12 +298,15 @@ class FollowTest {
         try (FakeCluster cluster = new FakeCluster(1)) {
             // A following client reconnects in the background, possibly just before the master is back, and the call
             // would share that failure.
-            ClientOptions once = ClientOptions.of(cluster.masterAddress()).withRetryTimeout(Duration.ZERO).withoutFollowing();
+            ClientOptions once = ClientOptions.of(cluster.masterAddress())
+                    .withRetryTimeout(Duration.ZERO)
+                    .withoutFollowing();
             try (KelpClient client = KelpClient.connect(once)) {
                 for (int round = 0; round < 6; round++) {
                     client.assign(Placement.DEFAULT, 1);
                     cluster.stopMaster();
-                    assertThatThrownBy(() -> client.assign(Placement.DEFAULT, 1)).isInstanceOf(KelpException.class);
+                    assertThatThrownBy(() -> client.assign(Placement.DEFAULT, 1))
+                            .isInstanceOf(KelpException.class);
                     cluster.startMaster();
                 }
             }
@@ -277,13 +315,16 @@ class FollowTest {
 
     @Test
     void failsOverToAnotherMaster() throws Exception {
-        try (FakeCluster first = new FakeCluster(1); FakeCluster second = new FakeCluster(1);
-                KelpClient client = KelpClient.connect(ClientOptions.of(first.masterAddress(), second.masterAddress()))) {
+        try (FakeCluster first = new FakeCluster(1);
+                FakeCluster second = new FakeCluster(1);
+                KelpClient client =
+                        KelpClient.connect(ClientOptions.of(first.masterAddress(), second.masterAddress()))) {
             client.locate(THREE);
             Await.until("the client follows the first master", LIMIT, () -> first.master.followerCount() == 1);
             first.stopMaster();
             Await.until("the client follows the second master", LIMIT, () -> second.master.followerCount() == 1);
-            assertThat(client.assign(Placement.DEFAULT, 1).servers().get(0).url()).isEqualTo(second.server(0).url());
+            assertThat(client.assign(Placement.DEFAULT, 1).servers().get(0).url())
+                    .isEqualTo(second.server(0).url());
         }
     }
 }

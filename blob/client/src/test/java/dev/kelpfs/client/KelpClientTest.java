@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KelpClientTest {
-    private static final NewFile HELLO = NewFile.of("hello".getBytes(UTF_8)).named("ein \"Gruß\".txt").ofType("text/plain");
+    private static final NewFile HELLO =
+            NewFile.of("hello".getBytes(UTF_8)).named("ein \"Gruß\".txt").ofType("text/plain");
 
     private FakeCluster cluster;
     private KelpClient client;
@@ -51,7 +52,8 @@ class KelpClientTest {
         assertThat(stored.bytes()).isEqualTo(5);
         assertThat(stored.etag()).isEqualTo("0badcafe");
         assertThat(stored.url()).isEqualTo(cluster.server(0).url() + "/" + stored.id());
-        assertThat(stored(stored.id()).partHead()).contains("filename=\"ein \\\"Gruß\\\".txt\"", "Content-Type: text/plain");
+        assertThat(stored(stored.id()).partHead())
+                .contains("filename=\"ein \\\"Gruß\\\".txt\"", "Content-Type: text/plain");
         assertThat(client.get(stored.id()).orElseThrow().readAll()).isEqualTo("hello".getBytes(UTF_8));
         assertThat(client.delete(stored.id())).isTrue();
         assertThat(client.get(stored.id())).isEmpty();
@@ -60,7 +62,10 @@ class KelpClientTest {
 
     @Test
     void sendsFileMetadata() throws IOException {
-        NewFile file = HELLO.changedAt(Instant.ofEpochSecond(1_700_000_000)).with("Owner", "kim").with("owner", "lee").synced();
+        NewFile file = HELLO.changedAt(Instant.ofEpochSecond(1_700_000_000))
+                .with("Owner", "kim")
+                .with("owner", "lee")
+                .synced();
 
         StoredForm form = stored(client.put(file, Placement.DEFAULT).id());
 
@@ -72,14 +77,16 @@ class KelpClientTest {
 
     @Test
     void marksPrecompressedData() throws IOException {
-        assertThat(stored(client.put(HELLO.gzipped(), Placement.DEFAULT).id()).partHead()).contains("\r\nContent-Encoding: gzip\r\n");
+        assertThat(stored(client.put(HELLO.gzipped(), Placement.DEFAULT).id()).partHead())
+                .contains("\r\nContent-Encoding: gzip\r\n");
         assertThat(stored(client.put(HELLO, Placement.DEFAULT).id()).partHead()).doesNotContain("Content-Encoding");
     }
 
     @Test
     void readsDeletedFilesOnRequest() throws IOException {
         FileId id = client.put(HELLO, Placement.DEFAULT).id();
-        try (KelpClient catalogue = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withDeletedFiles())) {
+        try (KelpClient catalogue =
+                KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withDeletedFiles())) {
             catalogue.get(id).orElseThrow().close();
             client.get(id).orElseThrow().close();
         }
@@ -98,7 +105,8 @@ class KelpClientTest {
         assertThat(new String(stored(stored.id()).content(), UTF_8)).isEqualTo("some notes");
         assertThat(stored(stored.id()).partHead()).contains("filename=\"notes.txt\"");
         assertThat(stored(stored.id()).query()).startsWith("ts=");
-        assertThat(stored(client.put(NewFile.of(empty), Placement.DEFAULT).id()).content()).isEmpty();
+        assertThat(stored(client.put(NewFile.of(empty), Placement.DEFAULT).id()).content())
+                .isEmpty();
         assertThatThrownBy(() -> NewFile.of(directory.resolve("missing"))).hasMessageContaining("no such file");
         assertThatThrownBy(() -> NewFile.of(directory)).hasMessageContaining("is a directory, expected a file");
     }
@@ -106,8 +114,14 @@ class KelpClientTest {
     @Test
     void sendsPlacementOptions() throws IOException {
         Assignment assignment = client.assign(
-                Placement.DEFAULT.inCollection("pictures").replicated("001").withTtl(Ttl.parse("7d")).onDisk("ssd")
-                        .inDataCenter("dc1").inRack("r1"), 3);
+                Placement.DEFAULT
+                        .inCollection("pictures")
+                        .replicated("001")
+                        .withTtl(Ttl.parse("7d"))
+                        .onDisk("ssd")
+                        .inDataCenter("dc1")
+                        .inRack("r1"),
+                3);
 
         AssignRequest sent = cluster.master.assigns.get(0);
         assertThat(sent.getCollection()).isEqualTo("pictures");
@@ -137,7 +151,8 @@ class KelpClientTest {
         StoredFile stored = client.put(HELLO, Placement.DEFAULT);
 
         assertThat(stored.id()).isEqualTo(FileId.parse("3,02637037d6"));
-        assertThat(cluster.requests).containsExactly("POST /3,01637037d6", "DELETE /3,01637037d6", "POST /3,02637037d6");
+        assertThat(cluster.requests)
+                .containsExactly("POST /3,01637037d6", "DELETE /3,01637037d6", "POST /3,02637037d6");
     }
 
     @Test
@@ -145,7 +160,8 @@ class KelpClientTest {
         Assignment assignment = client.assign(Placement.DEFAULT, 1);
         cluster.server(0).stop();
 
-        assertThat(client.upload(assignment, HELLO).url()).startsWith(cluster.server(1).url());
+        assertThat(client.upload(assignment, HELLO).url())
+                .startsWith(cluster.server(1).url());
         assertThat(stored(assignment.id()).content()).hasSize(5);
     }
 
@@ -153,8 +169,11 @@ class KelpClientTest {
     void doesNotRetryRejectedUpload() {
         cluster.failures.add(400);
 
-        assertThatThrownBy(() -> client.put(HELLO, Placement.DEFAULT)).hasMessageContaining("returned 400: injected failure")
-                .isInstanceOfSatisfying(KelpException.class, rejected -> assertThat(rejected.httpStatus()).hasValue(400));
+        assertThatThrownBy(() -> client.put(HELLO, Placement.DEFAULT))
+                .hasMessageContaining("returned 400: injected failure")
+                .isInstanceOfSatisfying(
+                        KelpException.class,
+                        rejected -> assertThat(rejected.httpStatus()).hasValue(400));
         assertThat(cluster.requests).hasSize(1);
     }
 
@@ -171,7 +190,8 @@ class KelpClientTest {
         StoredFile stored = client.put(HELLO, Placement.DEFAULT);
         cluster.server(0).stop();
 
-        for (int i = 0; i < 8; i++) assertThat(client.get(stored.id()).orElseThrow().readAll()).isNotEmpty();
+        for (int i = 0; i < 8; i++)
+            assertThat(client.get(stored.id()).orElseThrow().readAll()).isNotEmpty();
     }
 
     @Test
@@ -185,7 +205,8 @@ class KelpClientTest {
         cluster.cuts.addAll(List.of(100, 200));
         assertThat(client.get(stored.id(), ByteRange.of(10, 1000)).orElseThrow().readAll())
                 .isEqualTo(java.util.Arrays.copyOfRange(content, 10, 1010));
-        assertThat(cluster.requests.stream().filter(request -> request.startsWith("GET"))).hasSize(4 + 3);
+        assertThat(cluster.requests.stream().filter(request -> request.startsWith("GET")))
+                .hasSize(4 + 3);
     }
 
     /** A server that detects corruption while sending a file aborts the response before the end. */
@@ -194,7 +215,8 @@ class KelpClientTest {
         StoredFile stored = client.put(NewFile.of(new byte[100_000]), Placement.DEFAULT);
         cluster.corruptsBeforeCut = true;
         cluster.cuts.add(90_000);
-        assertThatThrownBy(() -> client.get(stored.id()).orElseThrow().readAll()).hasStackTraceContaining("corrupt");
+        assertThatThrownBy(() -> client.get(stored.id()).orElseThrow().readAll())
+                .hasStackTraceContaining("corrupt");
         assertThat(client.get(stored.id()).orElseThrow().readAll()).isEqualTo(new byte[100_000]);
     }
 
@@ -213,7 +235,8 @@ class KelpClientTest {
 
     @Test
     void readsRanges() throws IOException {
-        FileId id = client.put(NewFile.of("0123456789".getBytes(UTF_8)), Placement.DEFAULT).id();
+        FileId id = client.put(NewFile.of("0123456789".getBytes(UTF_8)), Placement.DEFAULT)
+                .id();
 
         FileContent middle = client.get(id, ByteRange.of(2, 3)).orElseThrow();
         assertThat(middle.offset()).isEqualTo(2);
@@ -223,7 +246,9 @@ class KelpClientTest {
         assertThat(client.get(id, ByteRange.from(7)).orElseThrow().readAll()).isEqualTo("789".getBytes(UTF_8));
         assertThat(client.get(id, ByteRange.last(2)).orElseThrow().readAll()).isEqualTo("89".getBytes(UTF_8));
         assertThatThrownBy(() -> client.get(id, ByteRange.from(10)))
-                .isInstanceOfSatisfying(KelpException.class, rejected -> assertThat(rejected.httpStatus()).hasValue(416));
+                .isInstanceOfSatisfying(
+                        KelpException.class,
+                        rejected -> assertThat(rejected.httpStatus()).hasValue(416));
     }
 
     @Test
@@ -254,7 +279,8 @@ class KelpClientTest {
 
         assertThat(client.delete(stored.id())).isTrue();
         assertThat(cluster.requests.stream().filter(request -> request.startsWith("DELETE")))
-                .as("after a failure, a 404 from one server is not enough").hasSize(4);
+                .as("after a failure, a 404 from one server is not enough")
+                .hasSize(4);
     }
 
     @Test
@@ -272,7 +298,9 @@ class KelpClientTest {
         assertThat(client.get(id).orElseThrow().readAll()).hasSize(5);
         assertThat(client.delete(id)).isTrue();
 
-        assertThat(cluster.requests).as("one rejection for reads, one for deletes").hasSize(1 + 3 + 2);
+        assertThat(cluster.requests)
+                .as("one rejection for reads, one for deletes")
+                .hasSize(1 + 3 + 2);
     }
 
     @Test
@@ -285,7 +313,9 @@ class KelpClientTest {
 
         cluster.master.writeToken = "of another cluster";
         cluster.token = "third";
-        assertThatThrownBy(() -> client.upload(assignment, HELLO)).as("the token is refreshed only once").hasMessageContaining("401");
+        assertThatThrownBy(() -> client.upload(assignment, HELLO))
+                .as("the token is refreshed only once")
+                .hasMessageContaining("401");
     }
 
     /** Regression test: every modification waited 30 seconds for unreachable masters. */
@@ -293,14 +323,17 @@ class KelpClientTest {
     void filerOnlyClientDoesNotWaitForMasters() throws IOException {
         cluster.token = "secret";
         ServerAddress filer = ServerAddress.parse(cluster.server(0).url());
-        try (KelpClient remote = KelpClient.connect(ClientOptions.of(FakeCluster.deadMaster()).through(filer))) {
-            assertThatThrownBy(() -> remote.delete(FileId.parse("3,01637037d6"))).hasMessageContaining("requires a token from a master");
+        try (KelpClient remote =
+                KelpClient.connect(ClientOptions.of(FakeCluster.deadMaster()).through(filer))) {
+            assertThatThrownBy(() -> remote.delete(FileId.parse("3,01637037d6")))
+                    .hasMessageContaining("requires a token from a master");
         }
     }
 
     @Test
     void usesPublicUrlsOnRequest() throws IOException {
-        try (KelpClient outside = KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withPublicUrls())) {
+        try (KelpClient outside =
+                KelpClient.connect(ClientOptions.of(cluster.masterAddress()).withPublicUrls())) {
             assertThat(outside.put(HELLO, Placement.DEFAULT).url()).startsWith("localhost:");
         }
     }
@@ -335,7 +368,8 @@ class KelpClientTest {
     void doesNotRetryMasterRejection() {
         cluster.master.failures.add(Status.UNKNOWN.withDescription("unexpected replication type: abc"));
 
-        assertThatThrownBy(() -> client.assign(Placement.DEFAULT, 1)).hasMessageContaining("unexpected replication type: abc");
+        assertThatThrownBy(() -> client.assign(Placement.DEFAULT, 1))
+                .hasMessageContaining("unexpected replication type: abc");
         assertThat(cluster.master.assigns).hasSize(1);
     }
 
@@ -343,8 +377,11 @@ class KelpClientTest {
     void retryTimeoutNamesMasters() throws IOException {
         ServerAddress dead = FakeCluster.deadMaster();
         try (KelpClient other = KelpClient.connect(ClientOptions.of(dead).withRetryTimeout(Duration.ofMillis(200)))) {
-            assertThatThrownBy(() -> other.assign(Placement.DEFAULT, 1)).hasMessageContaining(dead.toString())
-                    .hasMessageContaining("connection refused; check that a master is running").message().hasLineCount(1);
+            assertThatThrownBy(() -> other.assign(Placement.DEFAULT, 1))
+                    .hasMessageContaining(dead.toString())
+                    .hasMessageContaining("connection refused; check that a master is running")
+                    .message()
+                    .hasLineCount(1);
         }
     }
 }

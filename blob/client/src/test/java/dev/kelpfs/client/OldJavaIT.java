@@ -21,8 +21,12 @@ class OldJavaIT {
         Optional<Path> java = java17();
         assumeThat(java).as("no Java 17 found in JAVA17_HOME or under " + JDKS).isPresent();
         Process process = new ProcessBuilder(
-                java.orElseThrow().toString(), "-cp", System.getProperty("java.class.path"), SmallProgram.class.getName())
-                .redirectErrorStream(true).start();
+                        java.orElseThrow().toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        SmallProgram.class.getName())
+                .redirectErrorStream(true)
+                .start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
@@ -36,7 +40,10 @@ class OldJavaIT {
         if (named != null) return Optional.of(Path.of(named, "bin", "java")).filter(Files::isExecutable);
         if (!Files.isDirectory(JDKS)) return Optional.empty();
         try (Stream<Path> homes = Files.list(JDKS)) {
-            return homes.filter(OldJavaIT::is17).map(home -> home.resolve("bin/java")).filter(Files::isExecutable).findFirst();
+            return homes.filter(OldJavaIT::is17)
+                    .map(home -> home.resolve("bin/java"))
+                    .filter(Files::isExecutable)
+                    .findFirst();
         }
     }
 

@@ -25,23 +25,31 @@ class SilentServerTest {
     private static final VolumeLookup FOUND = new VolumeLookup(Map.of(THREE, SERVERS), Map.of());
 
     private final AtomicLong nanos = new AtomicLong();
-    private final ClientOptions options = withTestClock(ClientOptions.of(List.of(new ServerAddress("127.0.0.1", 1, 2))));
+    private final ClientOptions options =
+            withTestClock(ClientOptions.of(List.of(new ServerAddress("127.0.0.1", 1, 2))));
 
     private ClientOptions withTestClock(ClientOptions defaults) {
         return new ClientOptions(
-                defaults.masters(), defaults.retryTimeout(), defaults.requestTimeout(), defaults.chunks(), defaults.behavior(), nanos::get);
+                defaults.masters(),
+                defaults.retryTimeout(),
+                defaults.requestTimeout(),
+                defaults.chunks(),
+                defaults.behavior(),
+                nanos::get);
     }
 
     /** Regression test: the server stalled every read that tried it first, over and over. */
     @Test
     void readersAvoidUnresponsiveServer() throws IOException {
         try (FakeCluster cluster = new FakeCluster(2)) {
-            ClientOptions near = ClientOptions.of(cluster.masterAddress()).withRequestTimeout(Duration.ofSeconds(3))
+            ClientOptions near = ClientOptions.of(cluster.masterAddress())
+                    .withRequestTimeout(Duration.ofSeconds(3))
                     .near(cluster.server(0).dataCenter());
             try (KelpClient client = KelpClient.connect(near)) {
                 StoredFile stored = client.put(NewFile.of(new byte[10]), Placement.DEFAULT);
                 cluster.server(0).hangs = true;
-                for (int i = 0; i < 4; i++) assertThat(client.get(stored.id()).orElseThrow().readAll()).hasSize(10);
+                for (int i = 0; i < 4; i++)
+                    assertThat(client.get(stored.id()).orElseThrow().readAll()).hasSize(10);
                 assertThat(cluster.server(0).hungRequests.get()).isPositive().isLessThan(4);
             }
         }
@@ -56,11 +64,15 @@ class SilentServerTest {
             ClientOptions defaults = ClientOptions.of(cluster.masterAddress());
             // The clock advances one second on every read.
             ClientOptions shortRetry = new ClientOptions(
-                    defaults.masters(), Duration.ofMillis(200), defaults.requestTimeout(), defaults.chunks(), defaults.behavior(),
+                    defaults.masters(),
+                    Duration.ofMillis(200),
+                    defaults.requestTimeout(),
+                    defaults.chunks(),
+                    defaults.behavior(),
                     () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
             try (KelpClient client = KelpClient.connect(shortRetry)) {
-                StoredFile stored =
-                        client.put(NewFile.of(new byte[10]), Placement.DEFAULT, first -> cluster.master.holders = List.of(1));
+                StoredFile stored = client.put(
+                        NewFile.of(new byte[10]), Placement.DEFAULT, first -> cluster.master.holders = List.of(1));
                 assertThat(stored.url()).contains(cluster.server(1).url());
             }
         }
@@ -99,8 +111,10 @@ class SilentServerTest {
         lookupStarted.await();
         TimeLimit late = TimeLimit.ofRead(options);
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(31));
-        assertThatThrownBy(() -> locations.find(THREE, late)).isInstanceOfSatisfying(
-                KelpException.class, failed -> assertThat(failed.reason()).isEqualTo(KelpException.Reason.UNAVAILABLE));
+        assertThatThrownBy(() -> locations.find(THREE, late))
+                .isInstanceOfSatisfying(
+                        KelpException.class,
+                        failed -> assertThat(failed.reason()).isEqualTo(KelpException.Reason.UNAVAILABLE));
         lookupReleased.countDown();
         assertThat(first.get()).isEqualTo(SERVERS);
         assertThat(locations.find(THREE, late)).isEqualTo(SERVERS);
@@ -128,12 +142,16 @@ class SilentServerTest {
     }
 
     private VolumeLocations locations(Response response) {
-        return new VolumeLocations(options, new VolumeLocationMap(10), (volume, time) -> {
-            try {
-                return response.get();
-            } catch (InterruptedException interrupted) {
-                throw new IllegalStateException(interrupted);
-            }
-        }, new Random(1));
+        return new VolumeLocations(
+                options,
+                new VolumeLocationMap(10),
+                (volume, time) -> {
+                    try {
+                        return response.get();
+                    } catch (InterruptedException interrupted) {
+                        throw new IllegalStateException(interrupted);
+                    }
+                },
+                new Random(1));
     }
 }

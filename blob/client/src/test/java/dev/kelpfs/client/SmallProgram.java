@@ -12,8 +12,9 @@ public final class SmallProgram {
 
     public static void main(String[] arguments) throws IOException {
         try (FakeCluster cluster = new FakeCluster(2);
-                KelpClient kelp = KelpClient.connect(
-                        ClientOptions.of(cluster.masterAddress()).withChunksOf(1000).withAssignByStream())) {
+                KelpClient kelp = KelpClient.connect(ClientOptions.of(cluster.masterAddress())
+                        .withChunksOf(1000)
+                        .withAssignByStream())) {
             byte[] content = "hello".getBytes(UTF_8);
             StoredFile small = kelp.put(NewFile.of(content).named("hello.txt"), Placement.DEFAULT);
             check(Arrays.equals(kelp.get(small.id()).orElseThrow().readAll(), content), "read");

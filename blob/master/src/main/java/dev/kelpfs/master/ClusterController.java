@@ -38,8 +38,8 @@ import dev.kelpfs.master.repair.RepairControl;
 import dev.kelpfs.master.repair.ShardRepair;
 import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.topology.LocationChange;
-import dev.kelpfs.master.topology.NodeLocation;
 import dev.kelpfs.master.topology.NodeLiveness;
+import dev.kelpfs.master.topology.NodeLocation;
 import dev.kelpfs.master.topology.VolumeFilter;
 import dev.kelpfs.master.topology.VolumeLocator;
 import dev.kelpfs.master.vacuum.AutoVacuum;
@@ -114,6 +114,7 @@ final class ClusterController implements AutoCloseable {
      * True if the cluster was created from SeaweedFS state, so volume servers have yet to report the existing volumes.
      */
     private final boolean inherited;
+
     private final List<String> registeredUp;
     private final Ticker ticker;
     private final StateLog log;
@@ -123,6 +124,7 @@ final class ClusterController implements AutoCloseable {
     private boolean isComparisonDue = true;
     /** When a server last joined the topology. */
     private volatile long lastJoinNanos;
+
     private volatile boolean closed;
     /** Set once every server that was up at the start of this term is accounted for. */
     private volatile boolean noneAwaited;
@@ -138,34 +140,60 @@ final class ClusterController implements AutoCloseable {
      * @param threads runs blocking work; owned by the caller
      */
     ClusterController(
-            MasterConfig config, InstantSource clock, Ticker ticker, StateLog log, MasterQuorum.Inheritance inheritance,
-            StandbyTopology standby, EarlyPings pings, ServerAddress address, RandomGenerator random, StripedRandom keyRandom,
+            MasterConfig config,
+            InstantSource clock,
+            Ticker ticker,
+            StateLog log,
+            MasterQuorum.Inheritance inheritance,
+            StandbyTopology standby,
+            EarlyPings pings,
+            ServerAddress address,
+            RandomGenerator random,
+            StripedRandom keyRandom,
             RpcChannels channels,
-            MasterMetrics metrics, ExecutorService threads) {
+            MasterMetrics metrics,
+            ExecutorService threads) {
         this.ticker = ticker;
         this.periodicCheck = new PeriodicTask(
-                "checking the topology", Thread.ofVirtual().name("kelp-master-pulse").factory(), ticker, TICK_INTERVAL, this::tick);
+                "checking the topology",
+                Thread.ofVirtual().name("kelp-master-pulse").factory(),
+                ticker,
+                TICK_INTERVAL,
+                this::tick);
         this.log = log;
         this.term = log.leadership().term();
         this.founded = inheritance.founded();
         this.inherited = founded && log.read(MasterState::highestVolumeId) > 0;
         this.lastJoinNanos = ticker.nanos();
         this.keyRandom = keyRandom;
-        this.leadership = new LeadershipStatus(log, address, ticker, config.peers().electionTimeoutWarning());
+        this.leadership =
+                new LeadershipStatus(log, address, ticker, config.peers().electionTimeoutWarning());
         this.topology = standby.take(new Announcer());
         ClusterMembers members = new ClusterMembers(clock, random);
         this.filerStores = new FilerStoreTracker(log, members::filers, clock);
         this.watchers = new LocationSubscriptions(
-                leadership, topology, members, () -> filerStores.reconcile(false), clock, random, metrics::clientTooSlow);
+                leadership,
+                topology,
+                members,
+                () -> filerStores.reconcile(false),
+                clock,
+                random,
+                metrics::clientTooSlow);
         this.keys = new FileKeys(
-                log, config.sequencer().numbering(config.server().ip() + ':' + address.httpPort(), clock), topology.maxCountedKey(),
+                log,
+                config.sequencer().numbering(config.server().ip() + ':' + address.httpPort(), clock),
+                topology.maxCountedKey(),
                 topology.changeSignal()::advance);
         this.volumeIds = new VolumeIds(log);
         // Commit the keys while the remaining components are created, since the first clients wait for both.
         if (inheritance.tailTruncated()) skipReservedIds();
         keys.start();
         this.registryUpdater = new RegistryUpdater(
-                log, () -> keys.awaitReportedKeysCommitted() && volumeIds.awaitReportedIdsCommitted(), topology, clock, ticker);
+                log,
+                () -> keys.awaitReportedKeysCommitted() && volumeIds.awaitReportedIdsCommitted(),
+                topology,
+                clock,
+                ticker);
         this.registeredUp = registryUpdater.registeredUp();
         VolumeServerCalls servers = new VolumeServerCalls(channels);
         this.nodeRecovery = new NodeRecovery(log, topology, pings, ticker, threads);
@@ -173,40 +201,96 @@ final class ClusterController implements AutoCloseable {
         this.movedServers = new MovedServers(log, topology, clock);
         this.nodeRemoval = new NodeRemoval(log, topology, servers, registryUpdater);
         ReplicatedVolumeCreation factory = new ReplicatedVolumeCreation(
-                topology, new RemoteVolumeCreator(servers), ticker, metrics::volumeCreated, metrics::volumeCreationFailed);
-        this.grower = new VolumeGrower(config.growth(), topology, volumeIds, factory, this::growthFacts, ticker, random, threads);
+                topology,
+                new RemoteVolumeCreator(servers),
+                ticker,
+                metrics::volumeCreated,
+                metrics::volumeCreationFailed);
+        this.grower = new VolumeGrower(
+                config.growth(), topology, volumeIds, factory, this::growthFacts, ticker, random, threads);
         this.proactiveGrowth = new ProactiveGrowth(
-                config.growth(), topology, grower, leadership::isLeader, config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0,
-                random, ticker, threads, registryUpdater::absentCollections, ProactiveGrowth.defaultInterval(random));
+                config.growth(),
+                topology,
+                grower,
+                leadership::isLeader,
+                config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0,
+                random,
+                ticker,
+                threads,
+                registryUpdater::absentCollections,
+                ProactiveGrowth.defaultInterval(random));
         this.assigner = new Assigner(
-                topology, keys, grower, AssignWaitPolicy.DEFAULT, leadership::leaderAge, this::mayAssign, ticker, random, keyRandom,
+                topology,
+                keys,
+                grower,
+                AssignWaitPolicy.DEFAULT,
+                leadership::leaderAge,
+                this::mayAssign,
+                ticker,
+                random,
+                keyRandom,
                 metrics::assignmentFailed);
         this.collections = new CollectionRemover(
                 topology, grower, servers, registryUpdater::disconnectedHolders, filerStores::unserved, threads);
         this.locks = new AdminLocks(ticker, clock, random, leadership::term);
-        this.autoVacuumSwitch = new VacuumSwitch(() -> locks.holder(ADMIN_SERVER_LOCK).isPresent());
+        this.autoVacuumSwitch =
+                new VacuumSwitch(() -> locks.holder(ADMIN_SERVER_LOCK).isPresent());
         this.vacuumer = new Vacuumer(
-                topology, servers, threads, leadership::isLeader, config.maintenance().parallelVacuumsPerServer(),
-                config.volumeSizeLimitBytes(), config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0);
-        this.autoVacuum = new AutoVacuum(vacuumer, autoVacuumSwitch, leadership::isLeader,
-                config.maintenance().garbageThreshold(), ticker, AutoVacuum.defaultInterval(random));
+                topology,
+                servers,
+                threads,
+                leadership::isLeader,
+                config.maintenance().parallelVacuumsPerServer(),
+                config.volumeSizeLimitBytes(),
+                config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0);
+        this.autoVacuum = new AutoVacuum(
+                vacuumer,
+                autoVacuumSwitch,
+                leadership::isLeader,
+                config.maintenance().garbageThreshold(),
+                ticker,
+                AutoVacuum.defaultInterval(random));
         this.shardRatios = new ReportedRatios(channels);
         this.repairControl = new RepairControl(log, config.maintenance().repair(), ticker, clock);
         this.autoRepair = new AutoRepair(
                 config.maintenance().repair(),
-                new AutoRepair.Cluster(topology::hasAllReplicas,
-                        () -> replicaView(topology.describeRepairable()), () -> replicaView(topology.describe(VolumeFilter.ALL)),
-                        volume -> !registryUpdater.holders(volume).absent().isEmpty(), topology::placementDoubt,
+                new AutoRepair.Cluster(
+                        topology::hasAllReplicas,
+                        () -> replicaView(topology.describeRepairable()),
+                        () -> replicaView(topology.describe(VolumeFilter.ALL)),
+                        volume -> !registryUpdater.holders(volume).absent().isEmpty(),
+                        topology::placementDoubt,
                         this::repairPauseReason),
-                repairControl, leadership::isLeader, locks, channels, random, ticker);
+                repairControl,
+                leadership::isLeader,
+                locks,
+                channels,
+                random,
+                ticker);
         boolean encodes = !config.maintenance().encoding().collections().isEmpty();
         this.shardRepair = new ShardRepair(
-                config.maintenance().repair(), config.maintenance().encoding(),
-                new ShardRepair.Cluster(topology::hasAllShards, () -> ecVolumes(encodes),
-                        this::repairPauseReason, config.volumeSizeLimitBytes(), clock),
-                repairControl, leadership::isLeader, locks, ticker, channels, random);
+                config.maintenance().repair(),
+                config.maintenance().encoding(),
+                new ShardRepair.Cluster(
+                        topology::hasAllShards,
+                        () -> ecVolumes(encodes),
+                        this::repairPauseReason,
+                        config.volumeSizeLimitBytes(),
+                        clock),
+                repairControl,
+                leadership::isLeader,
+                locks,
+                ticker,
+                channels,
+                random);
         this.heartbeats = new HeartbeatStreams(
-                leadership, topology, keys, volumeIds, metrics, config.volumeSizeLimitBytes(), config.preallocateVolumes());
+                leadership,
+                topology,
+                keys,
+                volumeIds,
+                metrics,
+                config.volumeSizeLimitBytes(),
+                config.preallocateVolumes());
         this.defaults = new AssignParameters.Defaults(
                 config.defaultReplication(), config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0);
     }
@@ -222,7 +306,8 @@ final class ClusterController implements AutoCloseable {
      * @param withPlain whether to include volumes without shards
      */
     private EcCluster ecVolumes(boolean withPlain) {
-        EcCluster cluster = EcCluster.of(withPlain ? topology.describe(VolumeFilter.ALL) : topology.describeErasureCoded(), shardRatios);
+        EcCluster cluster = EcCluster.of(
+                withPlain ? topology.describe(VolumeFilter.ALL) : topology.describeErasureCoded(), shardRatios);
         Map<VolumeId, ShardRatio> ratios = new HashMap<>();
         cluster.ecVolumes().forEach((id, volume) -> ratios.put(id, volume.ratio()));
         topology.shardRatios(ratios);
@@ -232,7 +317,9 @@ final class ClusterController implements AutoCloseable {
     private Optional<String> repairPauseReason() {
         return NetworkLoss.pauseReason(
                 topology.locations().stream().map(NodeLocation::dataCenter).toList(),
-                leadership.down().stream().map(LeadershipStatus.DownServer::dataCenter).toList());
+                leadership.down().stream()
+                        .map(LeadershipStatus.DownServer::dataCenter)
+                        .toList());
     }
 
     /**
@@ -273,7 +360,8 @@ final class ClusterController implements AutoCloseable {
 
     /** Skips a range of keys and volume ids, because the truncated log tail may have held the last reservation. */
     private void skipReservedIds() {
-        LOG.warn("Truncated an incomplete write at the end of the master's log after a crash;" + " skipping a range of keys and volume ids so that none is assigned twice");
+        LOG.warn("Truncated an incomplete write at the end of the master's log after a crash;"
+                + " skipping a range of keys and volume ids so that none is assigned twice");
         keys.skip(0);
         volumeIds.skip(0);
     }
@@ -292,14 +380,17 @@ final class ClusterController implements AutoCloseable {
      * erasure-coded volumes that older releases did not register. Never blocks.
      */
     boolean expectsUnknownVolumes() {
-        if (isAdopting() && ticker.since(lastJoinNanos).compareTo(GrowthReadiness.DEFAULT.adoptionWait()) < 0) return true;
+        if (isAdopting() && ticker.since(lastJoinNanos).compareTo(GrowthReadiness.DEFAULT.adoptionWait()) < 0)
+            return true;
         if (!noneAwaited) noneAwaited = registeredUp.stream().noneMatch(this::isAwaited);
         return !noneAwaited;
     }
 
     /** Returns whether the server was up before this term and has neither reconnected nor been marked down. */
     private boolean isAwaited(String nodeId) {
-        return topology.liveness(nodeId).filter(liveness -> liveness != NodeLiveness.CONFIRMED).isPresent();
+        return topology.liveness(nodeId)
+                .filter(liveness -> liveness != NodeLiveness.CONFIRMED)
+                .isPresent();
     }
 
     private void tick() {

@@ -29,6 +29,7 @@ final class LeaderLifecycle implements AutoCloseable {
     private final Thread worker = Thread.ofVirtual().name("kelp-master-terms").unstarted(this::work);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
+
     @GuardedBy("lock")
     private boolean leadershipChanged = true;
     /** True once the worker has checked the leadership. */
@@ -36,6 +37,7 @@ final class LeaderLifecycle implements AutoCloseable {
     private boolean checkedOnce;
     /** Confined to the worker thread. */
     private long currentTermNumber;
+
     private volatile @Nullable LeaderTerm current;
 
     /** Starts a term. */
@@ -62,7 +64,8 @@ final class LeaderLifecycle implements AutoCloseable {
     }
 
     /** Returns the current term, or null if this master is not the leader. */
-    @Nullable LeaderTerm current() {
+    @Nullable
+    LeaderTerm current() {
         return current;
     }
 
@@ -72,7 +75,8 @@ final class LeaderLifecycle implements AutoCloseable {
     }
 
     /** Returns the current term, waiting up to 2 s if one is starting. */
-    @Nullable LeaderTerm awaitCurrentTerm() throws InterruptedException {
+    @Nullable
+    LeaderTerm awaitCurrentTerm() throws InterruptedException {
         if (!isTermStarting()) return current;
         long start = ticker.nanos();
         lock.lock();
@@ -151,10 +155,16 @@ final class LeaderLifecycle implements AutoCloseable {
             long electedNanos = ticker.nanos();
             current = starter.begin();
             currentTermNumber = term;
-            LOG.info("This master is the leader in term {}, ready {} ms after its election", term, ticker.since(electedNanos).toMillis());
+            LOG.info(
+                    "This master is the leader in term {}, ready {} ms after its election",
+                    term,
+                    ticker.since(electedNanos).toMillis());
             return true;
         } catch (IOException | RuntimeException failed) {
-            LOG.warn("This master was elected for term {}, but cannot start it yet: {}", term, String.valueOf(failed.getMessage()));
+            LOG.warn(
+                    "This master was elected for term {}, but cannot start it yet: {}",
+                    term,
+                    String.valueOf(failed.getMessage()));
             LOG.debug("Cause of the failure to start the term", failed);
             return false;
         }

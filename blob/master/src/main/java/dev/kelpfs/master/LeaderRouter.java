@@ -26,10 +26,13 @@ final class LeaderRouter {
      * Calls that require the lease, because they allocate ids or locks, or depend on state that a newer leader may have
      * changed.
      */
-    private static final Set<String> NEED_LEASE = Set.of("Assign", "StreamAssign", "VolumeGrow", "CollectionDelete", "LeaseAdminToken");
+    private static final Set<String> NEED_LEASE =
+            Set.of("Assign", "StreamAssign", "VolumeGrow", "CollectionDelete", "LeaseAdminToken");
+
     private static final Set<String> PATHS_WITH_LEASE = Set.of("/dir/assign", "/vol/grow", "/col/delete", "/submit");
     /** Calls that every master serves locally, even if another master forwarded them. */
-    private static final Set<String> SERVED_LOCALLY = Set.of("Ping", "GetMasterConfiguration", "SendHeartbeat", "KeepConnected");
+    private static final Set<String> SERVED_LOCALLY =
+            Set.of("Ping", "GetMasterConfiguration", "SendHeartbeat", "KeepConnected");
 
     /**
      * Long-lived streams. If this master is about to become the leader, opening one waits for the term to start, which
@@ -38,7 +41,8 @@ final class LeaderRouter {
     private static final Set<String> LONG_LIVED_STREAMS = Set.of("SendHeartbeat", "KeepConnected");
 
     private static final String LIST_MEMBERS = "RaftListClusterServers";
-    private static final Set<String> CHANGE_MEMBERS = Set.of("RaftAddServer", "RaftRemoveServer", "RaftLeadershipTransfer");
+    private static final Set<String> CHANGE_MEMBERS =
+            Set.of("RaftAddServer", "RaftRemoveServer", "RaftLeadershipTransfer");
 
     private final StateLog log;
     private final LeaderLifecycle lifecycle;
@@ -54,8 +58,12 @@ final class LeaderRouter {
      * @param threads must tolerate many blocked tasks; owned by the caller
      */
     LeaderRouter(
-            StateLog log, LeaderLifecycle lifecycle, ServerServiceDefinition followerGrpc, Routes followerHttp,
-            ServerServiceDefinition membership, Executor threads) {
+            StateLog log,
+            LeaderLifecycle lifecycle,
+            ServerServiceDefinition followerGrpc,
+            Routes followerHttp,
+            ServerServiceDefinition membership,
+            Executor threads) {
         this.threads = threads;
         this.membership = membership;
         this.log = log;
@@ -76,7 +84,8 @@ final class LeaderRouter {
     boolean respondsAsLeader(Exchange exchange) throws Exception {
         LeaderTerm term = lifecycle.current();
         if (term == null) return false;
-        boolean canServe = log.holdsLease() || !PATHS_WITH_LEASE.contains(exchange.request().path());
+        boolean canServe = log.holdsLease()
+                || !PATHS_WITH_LEASE.contains(exchange.request().path());
         if (!canServe) return false;
         term.http.handle(exchange);
         return true;
@@ -94,7 +103,8 @@ final class LeaderRouter {
         return service.build();
     }
 
-    private <Q, A> void addRoutedMethod(ServerServiceDefinition.Builder service, ServerMethodDefinition<Q, A> follower) {
+    private <Q, A> void addRoutedMethod(
+            ServerServiceDefinition.Builder service, ServerMethodDefinition<Q, A> follower) {
         MethodDescriptor<Q, A> descriptor = follower.getMethodDescriptor();
         String name = descriptor.getFullMethodName();
         boolean needsLease = NEED_LEASE.contains(String.valueOf(descriptor.getBareMethodName()));
@@ -109,13 +119,14 @@ final class LeaderRouter {
             @Override
             public ServerCall.Listener<Q> startCall(ServerCall<Q, A> call, Metadata headers) {
                 LeaderTerm term = waitsForTerm ? awaitTerm() : lifecycle.current();
-                if (term != null && changesMembers) return LeaderRouter.<Q, A>handler(membership, name).startCall(call, headers);
+                if (term != null && changesMembers)
+                    return LeaderRouter.<Q, A>handler(membership, name).startCall(call, headers);
                 if (term != null && (!needsLease || log.holdsLease())) {
                     return KelpPeerHeader.begin(call, headers, LeaderRouter.<Q, A>handler(term.grpc, name));
                 }
                 if (!servedLocally && headers.containsKey(GrpcForwarder.FORWARDED)) {
                     reject(call);
-                    return new ServerCall.Listener<>() { };
+                    return new ServerCall.Listener<>() {};
                 }
                 return follower.getServerCallHandler().startCall(call, headers);
             }

@@ -51,39 +51,95 @@ final class LeaderTerm implements AutoCloseable {
      * @param keyRandom generates file id cookies, so it must be unpredictable outside tests
      */
     record Shared(
-            MasterConfig config, InstantSource clock, Ticker ticker, StateLog log, Supplier<List<ServerAddress>> members,
+            MasterConfig config,
+            InstantSource clock,
+            Ticker ticker,
+            StateLog log,
+            Supplier<List<ServerAddress>> members,
             Supplier<String> waitsFor,
-            RandomGenerator random, StripedRandom keyRandom, RpcChannels channels, UploadForwarder relay, MasterMetrics metrics,
-            ExecutorService threads, AccessControl access, PeerHttpSettings outgoing) {}
+            RandomGenerator random,
+            StripedRandom keyRandom,
+            RpcChannels channels,
+            UploadForwarder relay,
+            MasterMetrics metrics,
+            ExecutorService threads,
+            AccessControl access,
+            PeerHttpSettings outgoing) {}
 
     static LeaderTerm begin(
-            Shared shared, MasterQuorum.Inheritance inheritance, StandbyTopology standby, EarlyPings pings, ServerAddress address) {
+            Shared shared,
+            MasterQuorum.Inheritance inheritance,
+            StandbyTopology standby,
+            EarlyPings pings,
+            ServerAddress address) {
         ClusterController controller = new ClusterController(
-                shared.config, shared.clock, shared.ticker, shared.log, inheritance, standby, pings, address, shared.random,
+                shared.config,
+                shared.clock,
+                shared.ticker,
+                shared.log,
+                inheritance,
+                standby,
+                pings,
+                address,
+                shared.random,
                 shared.keyRandom,
-                shared.channels, shared.metrics, shared.threads);
+                shared.channels,
+                shared.metrics,
+                shared.threads);
         VolumeLocator locator = new VolumeLocator(
-                controller.topology::locate, controller::holders, shared.log::holdsLease,
+                controller.topology::locate,
+                controller::holders,
+                shared.log::holdsLease,
                 controller::expectsUnknownVolumes);
         SeaweedService service = new SeaweedService(new SeaweedService.Parts(
-                controller.assigner, controller.defaults, controller.grower,
-                new GrpcResponses(controller.leadership, locator, shared.access.volumeWrites()), controller.heartbeats, controller.watchers,
+                controller.assigner,
+                controller.defaults,
+                controller.grower,
+                new GrpcResponses(controller.leadership, locator, shared.access.volumeWrites()),
+                controller.heartbeats,
+                controller.watchers,
                 new TopologyListings(
-                        controller.topology, locator, controller::absentCollections, controller::absentEcCollections,
-                        shared.config.volumeSizeLimitBytes(), shared.config.defaultReplication()),
+                        controller.topology,
+                        locator,
+                        controller::absentCollections,
+                        controller::absentEcCollections,
+                        shared.config.volumeSizeLimitBytes(),
+                        shared.config.defaultReplication()),
                 new AdminOperations(
-                        controller.topology, controller.collections, controller.vacuumer, controller.autoVacuumSwitch, controller.locks),
+                        controller.topology,
+                        controller.collections,
+                        controller.vacuumer,
+                        controller.autoVacuumSwitch,
+                        controller.locks),
                 new Pings(
-                        controller.leadership, shared.members, controller.topology, controller.watchers.members(), shared.channels,
+                        controller.leadership,
+                        shared.members,
+                        controller.topology,
+                        controller.watchers.members(),
+                        shared.channels,
                         shared.clock),
-                configuration(shared.config), shared.threads));
+                configuration(shared.config),
+                shared.threads));
         Routes routes = MasterRoutes.of(new MasterRoutes.Parts(
-                controller.leadership, controller.topology, locator, controller.assigner, controller.grower,
-                controller.collections, controller.vacuumer, shared.relay,
-                controller.defaults, shared.access, shared.ticker,
-                controller.keyRandom::below, shared.waitsFor, controller.repairControl::status,
-                shared.config.volumeSizeLimitMib(), shared.config.maintenance().garbageThreshold(),
-                shared.threads, shared.config.servesHttp(), shared.outgoing.scheme()));
+                controller.leadership,
+                controller.topology,
+                locator,
+                controller.assigner,
+                controller.grower,
+                controller.collections,
+                controller.vacuumer,
+                shared.relay,
+                controller.defaults,
+                shared.access,
+                shared.ticker,
+                controller.keyRandom::below,
+                shared.waitsFor,
+                controller.repairControl::status,
+                shared.config.volumeSizeLimitMib(),
+                shared.config.maintenance().garbageThreshold(),
+                shared.threads,
+                shared.config.servesHttp(),
+                shared.outgoing.scheme()));
         controller.start();
         return new LeaderTerm(controller, service.bindService(), routes);
     }

@@ -14,17 +14,24 @@ import dev.kelpfs.master.repair.RepairSettings;
  * @param encoding selects the volumes to erasure-code
  */
 public record Maintenance(
-        double garbageThreshold, int parallelVacuumsPerServer, String scripts, int sleepMinutes, RepairSettings repair,
+        double garbageThreshold,
+        int parallelVacuumsPerServer,
+        String scripts,
+        int sleepMinutes,
+        RepairSettings repair,
         EncodingSettings encoding) {
-    public static final Maintenance DEFAULT = new Maintenance(0.3, 1, "", 17, RepairSettings.DEFAULT, EncodingSettings.OFF);
+    public static final Maintenance DEFAULT =
+            new Maintenance(0.3, 1, "", 17, RepairSettings.DEFAULT, EncodingSettings.OFF);
 
     public Maintenance {
         if (!(garbageThreshold >= 0 && garbageThreshold <= 1)) {
             throw new IllegalArgumentException("garbageThreshold must be between 0 and 1, got " + garbageThreshold);
         }
         if (parallelVacuumsPerServer < 1) {
-            throw new IllegalArgumentException("maxParallelVacuumPerServer must be at least 1, got " + parallelVacuumsPerServer);
+            throw new IllegalArgumentException(
+                    "maxParallelVacuumPerServer must be at least 1, got " + parallelVacuumsPerServer);
         }
-        if (sleepMinutes < 1) throw new IllegalArgumentException("sleep_minutes must be at least 1, got " + sleepMinutes);
+        if (sleepMinutes < 1)
+            throw new IllegalArgumentException("sleep_minutes must be at least 1, got " + sleepMinutes);
     }
 }

@@ -39,16 +39,25 @@ public record MasterConfig(
 
     public MasterConfig {
         if (volumeSizeLimitMib < 1 || volumeSizeLimitMib > MAX_VOLUME_SIZE_LIMIT_MIB) {
-            throw new IllegalArgumentException(
-                    "volumeSizeLimitMB must be between 1 and " + MAX_VOLUME_SIZE_LIMIT_MIB + ", got " + volumeSizeLimitMib);
+            throw new IllegalArgumentException("volumeSizeLimitMB must be between 1 and " + MAX_VOLUME_SIZE_LIMIT_MIB
+                    + ", got " + volumeSizeLimitMib);
         }
     }
 
     /** Returns the defaults of {@code weed master}. */
     public static MasterConfig defaults(String ip, Path directory) {
         return new MasterConfig(
-                new ServerSettings(ip, Listeners.on(ip, DEFAULT_PORT)), true, directory, PeerSettings.NONE, Sequencer.COUNTER,
-                MAX_VOLUME_SIZE_LIMIT_MIB, false, ReplicaPlacement.SINGLE, GrowthSettings.DEFAULT, Maintenance.DEFAULT, PushGateway.NONE);
+                new ServerSettings(ip, Listeners.on(ip, DEFAULT_PORT)),
+                true,
+                directory,
+                PeerSettings.NONE,
+                Sequencer.COUNTER,
+                MAX_VOLUME_SIZE_LIMIT_MIB,
+                false,
+                ReplicaPlacement.SINGLE,
+                GrowthSettings.DEFAULT,
+                Maintenance.DEFAULT,
+                PushGateway.NONE);
     }
 
     public MasterConfig withListeners(Listeners value) {
@@ -60,43 +69,123 @@ public record MasterConfig(
     }
 
     public MasterConfig withServer(ServerSettings value) {
-        return new MasterConfig(value, servesHttp, directory, peers, sequencer, volumeSizeLimitMib, preallocateVolumes,
-                defaultReplication, growth, maintenance, pushGateway);
+        return new MasterConfig(
+                value,
+                servesHttp,
+                directory,
+                peers,
+                sequencer,
+                volumeSizeLimitMib,
+                preallocateVolumes,
+                defaultReplication,
+                growth,
+                maintenance,
+                pushGateway);
     }
 
     public MasterConfig withPeers(PeerSettings value) {
-        return new MasterConfig(server, servesHttp, directory, value, sequencer, volumeSizeLimitMib, preallocateVolumes,
-                defaultReplication, growth, maintenance, pushGateway);
+        return new MasterConfig(
+                server,
+                servesHttp,
+                directory,
+                value,
+                sequencer,
+                volumeSizeLimitMib,
+                preallocateVolumes,
+                defaultReplication,
+                growth,
+                maintenance,
+                pushGateway);
     }
 
     public MasterConfig withSequencer(Sequencer value) {
-        return new MasterConfig(server, servesHttp, directory, peers, value, volumeSizeLimitMib, preallocateVolumes,
-                defaultReplication, growth, maintenance, pushGateway);
+        return new MasterConfig(
+                server,
+                servesHttp,
+                directory,
+                peers,
+                value,
+                volumeSizeLimitMib,
+                preallocateVolumes,
+                defaultReplication,
+                growth,
+                maintenance,
+                pushGateway);
     }
 
     public MasterConfig withVolumes(int sizeLimitMib, boolean preallocate) {
-        return new MasterConfig(server, servesHttp, directory, peers, sequencer, sizeLimitMib, preallocate,
-                defaultReplication, growth, maintenance, pushGateway);
+        return new MasterConfig(
+                server,
+                servesHttp,
+                directory,
+                peers,
+                sequencer,
+                sizeLimitMib,
+                preallocate,
+                defaultReplication,
+                growth,
+                maintenance,
+                pushGateway);
     }
 
     public MasterConfig withDefaultReplication(ReplicaPlacement value) {
-        return new MasterConfig(server, servesHttp, directory, peers, sequencer, volumeSizeLimitMib, preallocateVolumes,
-                value, growth, maintenance, pushGateway);
+        return new MasterConfig(
+                server,
+                servesHttp,
+                directory,
+                peers,
+                sequencer,
+                volumeSizeLimitMib,
+                preallocateVolumes,
+                value,
+                growth,
+                maintenance,
+                pushGateway);
     }
 
     public MasterConfig withGrowth(GrowthSettings value) {
-        return new MasterConfig(server, servesHttp, directory, peers, sequencer, volumeSizeLimitMib, preallocateVolumes,
-                defaultReplication, value, maintenance, pushGateway);
+        return new MasterConfig(
+                server,
+                servesHttp,
+                directory,
+                peers,
+                sequencer,
+                volumeSizeLimitMib,
+                preallocateVolumes,
+                defaultReplication,
+                value,
+                maintenance,
+                pushGateway);
     }
 
     public MasterConfig withMaintenance(Maintenance value) {
-        return new MasterConfig(server, servesHttp, directory, peers, sequencer, volumeSizeLimitMib, preallocateVolumes,
-                defaultReplication, growth, value, pushGateway);
+        return new MasterConfig(
+                server,
+                servesHttp,
+                directory,
+                peers,
+                sequencer,
+                volumeSizeLimitMib,
+                preallocateVolumes,
+                defaultReplication,
+                growth,
+                value,
+                pushGateway);
     }
 
     public MasterConfig withPushGateway(PushGateway value) {
-        return new MasterConfig(server, servesHttp, directory, peers, sequencer, volumeSizeLimitMib, preallocateVolumes,
-                defaultReplication, growth, maintenance, value);
+        return new MasterConfig(
+                server,
+                servesHttp,
+                directory,
+                peers,
+                sequencer,
+                volumeSizeLimitMib,
+                preallocateVolumes,
+                defaultReplication,
+                growth,
+                maintenance,
+                value);
     }
 
     /** Returns the size at which a volume stops accepting writes. */

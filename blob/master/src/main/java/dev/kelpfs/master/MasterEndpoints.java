@@ -74,13 +74,15 @@ final class MasterEndpoints {
         this.log = masters.log();
         this.masters = masters;
         this.address = address;
-        this.leadership = new LeadershipStatus(log, address, shared.ticker(), shared.config().peers().electionTimeoutWarning());
+        this.leadership = new LeadershipStatus(
+                log, address, shared.ticker(), shared.config().peers().electionTimeoutWarning());
         this.leaderTracker = new LeaderTracker(log, this::address, shared.ticker());
-        LeaderWaitQueue waitQueue = new LeaderWaitQueue(leaderTracker, new MasterQuorumStatus(masters), shared.ticker());
+        LeaderWaitQueue waitQueue =
+                new LeaderWaitQueue(leaderTracker, new MasterQuorumStatus(masters), shared.ticker());
         LeaderResponseWaiter responseWaiter = new LeaderResponseWaiter(
                 leaderTracker, new MasterLivenessProbe(shared.channels())::isAlive, shared.threads(), shared.ticker());
-        this.httpForwarder = new HttpForwarder(waitQueue, responseWaiter, new LocalLeadership(), address, shared.threads(),
-                shared.outgoing());
+        this.httpForwarder = new HttpForwarder(
+                waitQueue, responseWaiter, new LocalLeadership(), address, shared.threads(), shared.outgoing());
         this.failedWriteForwarder = new FailedWriteForwarder(leaderTracker, shared.channels());
         this.leaderStreams = new LeaderWatchStreams(this::view, shared.ticker());
         this.standby = new StandbyTopology(log, topologySettings(shared.config()), shared.ticker());
@@ -90,23 +92,38 @@ final class MasterEndpoints {
         RegistryLookup registry = new RegistryLookup(log);
         FollowerService service = new FollowerService(
                 new GrpcResponses(
-                        leadership, new VolumeLocator(registry::locate, volume -> VolumeLocator.Holders.NONE, () -> false),
+                        leadership,
+                        new VolumeLocator(registry::locate, volume -> VolumeLocator.Holders.NONE, () -> false),
                         shared.access().volumeWrites()),
                 new GrpcForwarder(waitQueue, responseWaiter, shared.channels(), address),
                 LeaderTerm.configuration(shared.config()),
-                shared.clock(), shared.threads());
+                shared.clock(),
+                shared.threads());
         Routes routes = FollowerRoutes.of(new FollowerRoutes.Parts(
-                leadership, registry::locate, httpForwarder, masters::waitReason, shared.access(),
-                shared.keyRandom()::below, shared.config().servesHttp(), shared.outgoing().scheme()));
+                leadership,
+                registry::locate,
+                httpForwarder,
+                masters::waitReason,
+                shared.access(),
+                shared.keyRandom()::below,
+                shared.config().servesHttp(),
+                shared.outgoing().scheme()));
         MembershipService membership = new MembershipService(leadership, masters::members, masters.changes());
-        this.router = new LeaderRouter(log, lifecycle, service.bindService(), routes, membership.bindService(), shared.threads());
-        shared.metrics().watch(() -> lifecycle.current() != null, () -> readFromTerm(controller -> controller.topology.layoutUse()));
+        this.router = new LeaderRouter(
+                log, lifecycle, service.bindService(), routes, membership.bindService(), shared.threads());
+        shared.metrics()
+                .watch(
+                        () -> lifecycle.current() != null,
+                        () -> readFromTerm(controller -> controller.topology.layoutUse()));
         shared.metrics().watchLocks(() -> readFromTerm(controller -> List.copyOf(controller.locks.clients())));
         shared.metrics().watchDefects(() -> readFromTerm(controller -> controller.topology.defects()));
     }
 
     private static TopologySettings topologySettings(MasterConfig config) {
-        return new TopologySettings(config.volumeSizeLimitBytes(), config.growth().threshold(), config.growth().replicationIsMinimum());
+        return new TopologySettings(
+                config.volumeSizeLimitBytes(),
+                config.growth().threshold(),
+                config.growth().replicationIsMinimum());
     }
 
     private record MasterQuorumStatus(MasterQuorum masters) implements LeaderWaitQueue.QuorumStatus {
@@ -221,7 +238,8 @@ final class MasterEndpoints {
             }
             NodeRemoval removal = leader.nodeRemoval;
             return request.getOnlyMissing()
-                    ? removal.forgetMissing(request.getServer()) : removal.forget(request.getServer(), request.getForce());
+                    ? removal.forgetMissing(request.getServer())
+                    : removal.forget(request.getServer(), request.getForce());
         }
 
         @Override
@@ -232,9 +250,12 @@ final class MasterEndpoints {
 
     private ClusterHealth health() {
         Optional<LeaderTerm> term = Optional.ofNullable(lifecycle.current());
-        return HealthResponse.of(leadership, term.map(leading -> leading.controller.topology),
+        return HealthResponse.of(
+                leadership,
+                term.map(leading -> leading.controller.topology),
                 term.map(leading -> leading.controller.filerStores.list()).orElse(List.of()),
-                term.map(leading -> leading.controller.repairControl.status()).orElse(List.of()), log.read(MasterState::repairs),
+                term.map(leading -> leading.controller.repairControl.status()).orElse(List.of()),
+                log.read(MasterState::repairs),
                 masters.waitReason());
     }
 
@@ -246,8 +267,13 @@ final class MasterEndpoints {
         List<BindableService> services = new ArrayList<>(masters.services());
         services.add(router::grpc);
         services.add(new MastersService(
-                masters::handleIntroduction, masters::admit, leaderStreams, this::failedWrite,
-                this::health, new LeaderAdministration(), masters::noteClusterInUse));
+                masters::handleIntroduction,
+                masters::admit,
+                leaderStreams,
+                this::failedWrite,
+                this::health,
+                new LeaderAdministration(),
+                masters::noteClusterInUse));
         return services;
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 public record MasterFollowerConfig(ServerSettings server, List<ServerAddress> masters) {
     public MasterFollowerConfig {
         masters = List.copyOf(masters);
-        if (masters.isEmpty()) throw new IllegalArgumentException("master.follower requires at least one master address");
+        if (masters.isEmpty())
+            throw new IllegalArgumentException("master.follower requires at least one master address");
     }
 }

@@ -24,14 +24,19 @@ public final class MasterFollowerServer {
     public static Server start(MasterFollowerConfig config, ServerEnvironment environment) throws IOException {
         return Server.start("master.follower", config.server(), environment, server -> {
             TokenKey writeTokens = server.access().volumeWrites();
-            FollowerVolumeMap volumes = server.addPart(
-                    FollowerVolumeMap.follow(config.masters(), server.address(), server.channels(), environment.ticker()));
-            server.grpc(new MasterFollowerService(volumes, writeTokens, server.channels(), environment.clock(), server.threads()));
+            FollowerVolumeMap volumes = server.addPart(FollowerVolumeMap.follow(
+                    config.masters(), server.address(), server.channels(), environment.ticker()));
+            server.grpc(new MasterFollowerService(
+                    volumes, writeTokens, server.channels(), environment.clock(), server.threads()));
             server.http(
                     MasterFollowerRoutes.of(new MasterFollowerRoutes.Parts(
-                            server::address, volumes, server.access(), environment.random()::nextInt,
+                            server::address,
+                            volumes,
+                            server.access(),
+                            environment.random()::nextInt,
                             environment.tls().outgoing().scheme())),
-                    options -> options.withObserver(new RequestIdHeader(server.requestIds(), MasterServer.CLUSTER_PATHS)));
+                    options ->
+                            options.withObserver(new RequestIdHeader(server.requestIds(), MasterServer.CLUSTER_PATHS)));
             server.listen();
         });
     }

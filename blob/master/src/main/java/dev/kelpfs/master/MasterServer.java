@@ -44,24 +44,47 @@ public final class MasterServer {
         return Server.start("master", config.server(), environment, server -> wire(server, config, environment));
     }
 
-    private static void wire(ServerBuilder server, MasterConfig config, ServerEnvironment environment) throws IOException {
+    private static void wire(ServerBuilder server, MasterConfig config, ServerEnvironment environment)
+            throws IOException {
         ServerAddress address = server.address();
-        Path directory = config.directory().resolve("m" + config.server().listeners().httpPort()).resolve("kelp");
+        Path directory = config.directory()
+                .resolve("m" + config.server().listeners().httpPort())
+                .resolve("kelp");
         List<ServerAddress> peers = peers(address, config.peers());
         QuorumSetting setting = new QuorumSetting(
-                directory, address, peers, config.peers().bootstrap(), config.peers().election(), environment.disk(), environment.ticker(),
-                environment.random(), server.dedicatedChannels(), server.threads());
+                directory,
+                address,
+                peers,
+                config.peers().bootstrap(),
+                config.peers().election(),
+                environment.disk(),
+                environment.ticker(),
+                environment.random(),
+                server.dedicatedChannels(),
+                server.threads());
         boolean alone = setting.isStandalone();
         MasterQuorum masters = server.addPart(MasterQuorum.open(setting));
-        UploadForwarder uploads =
-                server.addPart(new UploadForwarder(server.threads(), environment.random(), environment.tls().outgoing()));
+        UploadForwarder uploads = server.addPart(new UploadForwarder(
+                server.threads(), environment.random(), environment.tls().outgoing()));
         MasterEndpoints endpoints = new MasterEndpoints(
                 new LeaderTerm.Shared(
-                        config, environment.clock(), environment.ticker(), masters.log(), masters::members, masters::waitReason,
-                        environment.random(), new StripedRandom(environment.random()), server.channels(), uploads,
-                        new MasterMetrics(environment.metrics(), environment.clock().instant()), server.threads(), server.access(),
+                        config,
+                        environment.clock(),
+                        environment.ticker(),
+                        masters.log(),
+                        masters::members,
+                        masters::waitReason,
+                        environment.random(),
+                        new StripedRandom(environment.random()),
+                        server.channels(),
+                        uploads,
+                        new MasterMetrics(
+                                environment.metrics(), environment.clock().instant()),
+                        server.threads(),
+                        server.access(),
                         environment.tls().outgoing()),
-                masters, address);
+                masters,
+                address);
         server.addPart(endpoints.forward());
         server.addPart(endpoints.standby());
         endpoints.start();
@@ -72,7 +95,9 @@ public final class MasterServer {
         server.nonBlocking(RaftTransportService.NON_BLOCKING);
         server.heavy(SeaweedService.HEAVY);
         endpoints.services().forEach(server::grpc);
-        server.http(endpoints.http(), options -> options.withObserver(new RequestIdHeader(server.requestIds(), CLUSTER_PATHS)));
+        server.http(
+                endpoints.http(),
+                options -> options.withObserver(new RequestIdHeader(server.requestIds(), CLUSTER_PATHS)));
         endpoints.setListenAddress(server.listen());
         masters.start();
         // Shutdown order: transfer leadership, then close the streams, so that closing the ports does not have to wait
@@ -83,8 +108,10 @@ public final class MasterServer {
         server.onLeave(masters::transferLeadership);
 
         if (!alone) server.threads().execute(endpoints::warmUpForwarding);
-        LOG.info("The master {}; its state is in {}",
-                alone ? "leads cluster " + masters.log().read(MasterState::clusterId) : "is one of the peers " + peers, directory);
+        LOG.info(
+                "The master {}; its state is in {}",
+                alone ? "leads cluster " + masters.log().read(MasterState::clusterId) : "is one of the peers " + peers,
+                directory);
     }
 
     private static List<ServerAddress> peers(ServerAddress self, PeerSettings settings) throws IOException {
@@ -95,8 +122,12 @@ public final class MasterServer {
             throw new IOException(invalid.getMessage(), invalid);
         }
         if (peers.size() % 2 == 0) {
-            LOG.warn("{} masters tolerate the loss of {}, no more than {} would;" + " use an odd number, usually three or five",
-                    peers.size(), peers.size() / 2 - 1, peers.size() - 1);
+            LOG.warn(
+                    "{} masters tolerate the loss of {}, no more than {} would;"
+                            + " use an odd number, usually three or five",
+                    peers.size(),
+                    peers.size() / 2 - 1,
+                    peers.size() - 1);
         }
         if (!settings.electionTimeoutWarning().isEmpty()) LOG.warn("{}", settings.electionTimeoutWarning());
         return peers;
@@ -104,7 +135,9 @@ public final class MasterServer {
 
     private static Set<String> resolve(String host) {
         try {
-            return Arrays.stream(InetAddress.getAllByName(host)).map(InetAddress::getHostAddress).collect(Collectors.toSet());
+            return Arrays.stream(InetAddress.getAllByName(host))
+                    .map(InetAddress::getHostAddress)
+                    .collect(Collectors.toSet());
         } catch (UnknownHostException unresolved) {
             return Set.of();
         }

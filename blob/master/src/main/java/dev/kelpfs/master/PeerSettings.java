@@ -30,6 +30,8 @@ public record PeerSettings(List<ServerAddress> addresses, ElectionTimeout electi
     /** Returns a warning about the impact of a long election timeout, or the empty string if it is short. */
     String electionTimeoutWarning() {
         if (election.min().compareTo(WARNING_THRESHOLD) <= 0) return "";
-        return "-electionTimeout=" + election.min().toSeconds() + "s: if the leader's host goes down or hangs, writes stop for " + election.min().toSeconds() + " to " + (election.max().toSeconds() + 1) + " s";
+        return "-electionTimeout=" + election.min().toSeconds()
+                + "s: if the leader's host goes down or hangs, writes stop for "
+                + election.min().toSeconds() + " to " + (election.max().toSeconds() + 1) + " s";
     }
 }

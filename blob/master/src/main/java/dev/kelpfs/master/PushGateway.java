@@ -9,6 +9,7 @@ public record PushGateway(String address, int intervalSeconds) {
     public static final PushGateway NONE = new PushGateway("", 15);
 
     public PushGateway {
-        if (intervalSeconds < 1) throw new IllegalArgumentException("metrics.intervalSeconds must be at least 1, got " + intervalSeconds);
+        if (intervalSeconds < 1)
+            throw new IllegalArgumentException("metrics.intervalSeconds must be at least 1, got " + intervalSeconds);
     }
 }

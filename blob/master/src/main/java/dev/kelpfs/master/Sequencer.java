@@ -1,7 +1,7 @@
 package dev.kelpfs.master;
 
-import dev.kelpfs.master.ids.SequentialKeys;
 import dev.kelpfs.master.ids.Numbering;
+import dev.kelpfs.master.ids.SequentialKeys;
 import dev.kelpfs.master.ids.SnowflakeKeys;
 import java.time.InstantSource;
 import java.util.List;
@@ -22,10 +22,12 @@ public record Sequencer(String type, int snowflakeNode) {
 
     public Sequencer {
         if (!TYPES.contains(type)) {
-            throw new IllegalArgumentException("master.sequencer.type must be raft, memory or snowflake, got \"" + type + '"');
+            throw new IllegalArgumentException(
+                    "master.sequencer.type must be raft, memory or snowflake, got \"" + type + '"');
         }
         if (snowflakeNode < 0 || snowflakeNode > SnowflakeKeys.MAX_NODE) {
-            throw new IllegalArgumentException("master.sequencer.sequencer_snowflake_id must be between 0 and " + SnowflakeKeys.MAX_NODE + ", got " + snowflakeNode);
+            throw new IllegalArgumentException("master.sequencer.sequencer_snowflake_id must be between 0 and "
+                    + SnowflakeKeys.MAX_NODE + ", got " + snowflakeNode);
         }
     }
 

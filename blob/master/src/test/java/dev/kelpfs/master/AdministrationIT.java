@@ -62,11 +62,20 @@ class AdministrationIT {
         assign("", "001");
         harness.awaitReplicas(14);
         assertThat(collections()).containsExactly("", "pictures");
-        harness.grpc().collectionDelete(CollectionDeleteRequest.newBuilder().setName("pictures").build());
+        harness.grpc()
+                .collectionDelete(
+                        CollectionDeleteRequest.newBuilder().setName("pictures").build());
         assertThat(collections()).containsExactly("");
-        assertThat(a.volumes.values()).hasSize(6).allMatch(volume -> volume.getCollection().isEmpty());
-        assertThat(b.volumes.values()).hasSize(6).allMatch(volume -> volume.getCollection().isEmpty());
-        harness.grpc().collectionDelete(CollectionDeleteRequest.newBuilder().setName("never heard of").build());
+        assertThat(a.volumes.values())
+                .hasSize(6)
+                .allMatch(volume -> volume.getCollection().isEmpty());
+        assertThat(b.volumes.values())
+                .hasSize(6)
+                .allMatch(volume -> volume.getCollection().isEmpty());
+        harness.grpc()
+                .collectionDelete(CollectionDeleteRequest.newBuilder()
+                        .setName("never heard of")
+                        .build());
     }
 
     @Test
@@ -106,16 +115,25 @@ class AdministrationIT {
         FakeVolumeServer offline = harness.connected("away", "r1", 100);
         assign("pictures", "000");
         harness.awaitReplicas(1);
-        Await.until("the volume is in the registry", TIMEOUT,
+        Await.until(
+                "the volume is in the registry",
+                TIMEOUT,
                 () -> harness.get("/dir/status").body().contains("\"writables\":[1]"));
         offline.disconnect();
-        Await.until("the server is disconnected", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"DataCenters\":null"));
+        Await.until(
+                "the server is disconnected",
+                TIMEOUT,
+                () -> harness.get("/dir/status").body().contains("\"DataCenters\":null"));
         assertThat(collections()).containsExactly("pictures");
         HttpResponse<String> info = harness.get("/collection/info?collection=pictures");
         assertThat(info.statusCode()).isEqualTo(503);
-        assertThat(info.body()).isEqualTo("{\"error\":\"collection pictures is on away, none of which is connected; start one of them\"}");
-        assertFails(Status.Code.UNKNOWN,
-                "away is disconnected or missing a disk that holds volumes of this collection (see" + " cluster.check)", this::deleteCollection);
+        assertThat(info.body())
+                .isEqualTo(
+                        "{\"error\":\"collection pictures is on away, none of which is connected; start one of them\"}");
+        assertFails(
+                Status.Code.UNKNOWN,
+                "away is disconnected or missing a disk that holds volumes of this collection (see cluster.check)",
+                this::deleteCollection);
         offline.join(harness.address());
         deleteCollection();
         assertThat(offline.volumes).isEmpty();
@@ -130,7 +148,11 @@ class AdministrationIT {
         b.addVolume(volume(1, 1).setSize(1000).setDeletedByteCount(100).setDeleteCount(1));
         a.addVolume(volume(2, 0).setSize(1000).setDeletedByteCount(299).setDeleteCount(5));
         a.addVolume(volume(3, 0).setSize(1000));
-        a.addVolume(volume(4, 0).setSize(1000).setDeletedByteCount(900).setDeleteCount(5).setReadOnly(true));
+        a.addVolume(volume(4, 0)
+                .setSize(1000)
+                .setDeletedByteCount(900)
+                .setDeleteCount(5)
+                .setReadOnly(true));
         a.addVolume(volume(5, 1).setSize(1000).setDeletedByteCount(900).setDeleteCount(5));
         connect(a);
         connect(b);
@@ -163,7 +185,9 @@ class AdministrationIT {
     @Test
     void vacuumsOneVolumeAtATimePerServer() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 100);
-        for (int id = 1; id <= 40; id++) server.addVolume(volume(id, 0).setSize(1000).setDeletedByteCount(500).setDeleteCount(5));
+        for (int id = 1; id <= 40; id++)
+            server.addVolume(
+                    volume(id, 0).setSize(1000).setDeletedByteCount(500).setDeleteCount(5));
         connect(server);
         vacuum(0.3f, 0);
         assertThat(server.calls).hasSize(80);
@@ -186,18 +210,39 @@ class AdministrationIT {
 
     @Test
     void adminLockIsExclusiveAndShowsHolder() {
-        LeaseAdminTokenResponse lease = harness.grpc().leaseAdminToken(LeaseAdminTokenRequest.newBuilder()
-                .setLockName("shell").setClientName("me").setMessage("balancing").build());
-        assertFails(Status.Code.UNKNOWN, "already locked by me: balancing", () -> harness.grpc().leaseAdminToken(
-                LeaseAdminTokenRequest.newBuilder().setLockName("shell").setClientName("other").build()));
-        var status = harness.grpc().getAdminLockStatus(GetAdminLockStatusRequest.newBuilder().setLockName("shell").build());
+        LeaseAdminTokenResponse lease = harness.grpc()
+                .leaseAdminToken(LeaseAdminTokenRequest.newBuilder()
+                        .setLockName("shell")
+                        .setClientName("me")
+                        .setMessage("balancing")
+                        .build());
+        assertFails(
+                Status.Code.UNKNOWN,
+                "already locked by me: balancing",
+                () -> harness.grpc()
+                        .leaseAdminToken(LeaseAdminTokenRequest.newBuilder()
+                                .setLockName("shell")
+                                .setClientName("other")
+                                .build()));
+        var status = harness.grpc()
+                .getAdminLockStatus(GetAdminLockStatusRequest.newBuilder()
+                        .setLockName("shell")
+                        .build());
         assertThat(status.getIsLocked()).isTrue();
         assertThat(status.getClientName()).isEqualTo("me");
         assertThat(status.getMessage()).isEqualTo("balancing");
-        harness.grpc().releaseAdminToken(ReleaseAdminTokenRequest.newBuilder().setLockName("shell")
-                .setPreviousToken(lease.getToken()).setPreviousLockTime(lease.getLockTsNs()).build());
-        assertThat(harness.grpc().getAdminLockStatus(GetAdminLockStatusRequest.newBuilder().setLockName("shell").build())
-                .getIsLocked()).isFalse();
+        harness.grpc()
+                .releaseAdminToken(ReleaseAdminTokenRequest.newBuilder()
+                        .setLockName("shell")
+                        .setPreviousToken(lease.getToken())
+                        .setPreviousLockTime(lease.getLockTsNs())
+                        .build());
+        assertThat(harness.grpc()
+                        .getAdminLockStatus(GetAdminLockStatusRequest.newBuilder()
+                                .setLockName("shell")
+                                .build())
+                        .getIsLocked())
+                .isFalse();
     }
 
     @Test
@@ -208,37 +253,68 @@ class AdministrationIT {
         assertThat(own.getRemoteTimeNs()).isZero();
         assertThat(ping("volumeServer", server.url())).isEqualTo(FakeVolumeServer.PING_TIME);
         assertThat(ping("master", harness.address().http())).isPositive();
-        assertFails(Status.Code.INVALID_ARGUMENT, "no volumeServer 127.0.0.1:1 in this cluster", () -> ping("volumeServer", "127.0.0.1:1"));
-        assertFails(Status.Code.INVALID_ARGUMENT, "no filer " + server.url() + " in this cluster", () -> ping("filer", server.url()));
+        assertFails(
+                Status.Code.INVALID_ARGUMENT,
+                "no volumeServer 127.0.0.1:1 in this cluster",
+                () -> ping("volumeServer", "127.0.0.1:1"));
+        assertFails(
+                Status.Code.INVALID_ARGUMENT,
+                "no filer " + server.url() + " in this cluster",
+                () -> ping("filer", server.url()));
         assertFails(Status.Code.INVALID_ARGUMENT, "no printer x in this cluster", () -> ping("printer", "x"));
     }
 
     @Test
     void erasureCodedVolumesAreListedCountedAndFound() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 10);
-        server.send(Heartbeat.newBuilder().addEcShards(VolumeEcShardInformationMessage.newBuilder()
-                .setId(7).setCollection("old").setEcIndexBits(0b100_0000_0011).addShardSizes(10).addShardSizes(20).addShardSizes(40)
-                .setFileCount(3).setDeleteCount(1)));
+        server.send(Heartbeat.newBuilder()
+                .addEcShards(VolumeEcShardInformationMessage.newBuilder()
+                        .setId(7)
+                        .setCollection("old")
+                        .setEcIndexBits(0b100_0000_0011)
+                        .addShardSizes(10)
+                        .addShardSizes(20)
+                        .addShardSizes(40)
+                        .setFileCount(3)
+                        .setDeleteCount(1)));
         Await.until("the shards are registered", TIMEOUT, () -> !ecCollections().isEmpty());
         assertThat(ecCollections()).containsExactly("old");
         assertThat(collections()).isEmpty();
-        assertThat(harness.grpc().collectionStatistics(CollectionStatisticsRequest.getDefaultInstance()).getCollectionsList())
-                .containsExactly(CollectionStatistics.newBuilder().setCollection("old").setFileCount(3).setDeleteCount(1)
-                        .setSize(30).setPhysicalSize(70).setVolumeCount(1).build());
-        var usage = harness.grpc().statistics(StatisticsRequest.newBuilder().setCollection("old").build());
+        assertThat(harness.grpc()
+                        .collectionStatistics(CollectionStatisticsRequest.getDefaultInstance())
+                        .getCollectionsList())
+                .containsExactly(CollectionStatistics.newBuilder()
+                        .setCollection("old")
+                        .setFileCount(3)
+                        .setDeleteCount(1)
+                        .setSize(30)
+                        .setPhysicalSize(70)
+                        .setVolumeCount(1)
+                        .build());
+        var usage = harness.grpc()
+                .statistics(StatisticsRequest.newBuilder().setCollection("old").build());
         assertThat(usage.getUsedSize()).isEqualTo(70);
         assertThat(usage.getFileCount()).isEqualTo(2);
         assertThat(usage.getTotalSize()).isEqualTo(10L * (1024 << 20));
         assertThat(usage.getLogicalUsedSize()).isEqualTo(30);
-        var shards = harness.grpc().lookupEcVolume(LookupEcVolumeRequest.newBuilder().setVolumeId(7).build());
+        var shards = harness.grpc()
+                .lookupEcVolume(
+                        LookupEcVolumeRequest.newBuilder().setVolumeId(7).build());
         assertThat(shards.getShardIdLocationsCount()).isEqualTo(32);
         assertThat(shards.getShardIdLocations(10).getLocations(0).getUrl()).isEqualTo(server.url());
         assertThat(shards.getShardIdLocations(2).getLocationsCount()).isZero();
-        LookupEcVolumeRequest unknown = LookupEcVolumeRequest.newBuilder().setVolumeId(8).build();
+        LookupEcVolumeRequest unknown =
+                LookupEcVolumeRequest.newBuilder().setVolumeId(8).build();
         // This new cluster has seen volumes that it did not create, so other servers may still report more.
-        assertFails(Status.Code.UNKNOWN, "volume id 8 is not known yet", () -> harness.grpc().lookupEcVolume(unknown));
+        assertFails(
+                Status.Code.UNKNOWN,
+                "volume id 8 is not known yet",
+                () -> harness.grpc().lookupEcVolume(unknown));
         harness.skip(Duration.ofSeconds(20));
-        assertFails(Status.Code.UNKNOWN, "ec volume 8 not found", () -> harness.grpc().lookupEcVolume(unknown));
+        assertFails(
+                Status.Code.UNKNOWN,
+                "ec volume 8 not found",
+                () -> harness.grpc().lookupEcVolume(unknown));
     }
 
     @Test
@@ -251,25 +327,46 @@ class AdministrationIT {
         assertThat(pieces).hasSize(2);
         var tree = pieces.getFirst().getHeader().getTopologyInfo();
         assertThat(tree.getDiskInfosOrThrow("").getVolumeCount()).isEqualTo(3);
-        assertThat(tree.getDataCenterInfos(0).getRackInfos(0).getDataNodeInfos(0).getDiskInfosOrThrow("").getVolumeInfosCount()).isZero();
+        assertThat(tree.getDataCenterInfos(0)
+                        .getRackInfos(0)
+                        .getDataNodeInfos(0)
+                        .getDiskInfosOrThrow("")
+                        .getVolumeInfosCount())
+                .isZero();
         VolumeListStreamResponse disk = pieces.getLast();
         assertThat(List.of(disk.getDataCenter(), disk.getRack(), disk.getDataNode(), disk.getDiskType()))
                 .containsExactly("dc1", "r1", "a", "");
-        assertThat(disk.getVolumeInfosList()).extracting(VolumeInformationMessage::getId).containsExactly(1, 2, 3);
+        assertThat(disk.getVolumeInfosList())
+                .extracting(VolumeInformationMessage::getId)
+                .containsExactly(1, 2, 3);
     }
 
     @Test
     void disablesAndEnablesVacuum() {
-        assertThat(harness.grpc().disableVacuum(DisableVacuumRequest.getDefaultInstance()).isInitialized()).isTrue();
-        assertThat(harness.grpc().enableVacuum(EnableVacuumRequest.newBuilder().setByPlugin(true).build()).isInitialized()).isTrue();
+        assertThat(harness.grpc()
+                        .disableVacuum(DisableVacuumRequest.getDefaultInstance())
+                        .isInitialized())
+                .isTrue();
+        assertThat(harness.grpc()
+                        .enableVacuum(EnableVacuumRequest.newBuilder()
+                                .setByPlugin(true)
+                                .build())
+                        .isInitialized())
+                .isTrue();
     }
 
     private AssignResponse assign(String collection, String replication) {
-        return harness.grpc().assign(AssignRequest.newBuilder().setCollection(collection).setReplication(replication).build());
+        return harness.grpc()
+                .assign(AssignRequest.newBuilder()
+                        .setCollection(collection)
+                        .setReplication(replication)
+                        .build());
     }
 
     private void deleteCollection() {
-        harness.grpc().collectionDelete(CollectionDeleteRequest.newBuilder().setName("pictures").build());
+        harness.grpc()
+                .collectionDelete(
+                        CollectionDeleteRequest.newBuilder().setName("pictures").build());
     }
 
     private List<String> collections() {
@@ -281,27 +378,49 @@ class AdministrationIT {
     }
 
     private List<String> collections(CollectionListRequest.Builder request) {
-        return harness.grpc().collectionList(request.build()).getCollectionsList().stream().map(Collection::getName).toList();
+        return harness.grpc().collectionList(request.build()).getCollectionsList().stream()
+                .map(Collection::getName)
+                .toList();
     }
 
     private void vacuum(float threshold, int volumeId) {
-        harness.grpc().vacuumVolume(VacuumVolumeRequest.newBuilder().setGarbageThreshold(threshold).setVolumeId(volumeId).build());
+        harness.grpc()
+                .vacuumVolume(VacuumVolumeRequest.newBuilder()
+                        .setGarbageThreshold(threshold)
+                        .setVolumeId(volumeId)
+                        .build());
     }
 
     private void mark(FakeVolumeServer server, int volumeId, boolean readOnly) {
-        harness.grpc().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
-                .setIp("127.0.0.1").setPort(server.full().getPort()).setVolumeId(volumeId).setIsReadonly(readOnly).build());
+        harness.grpc()
+                .volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
+                        .setIp("127.0.0.1")
+                        .setPort(server.full().getPort())
+                        .setVolumeId(volumeId)
+                        .setIsReadonly(readOnly)
+                        .build());
     }
 
     private long ping(String type, String target) {
-        return harness.grpc().ping(PingRequest.newBuilder().setTargetType(type).setTarget(target).build()).getRemoteTimeNs();
+        return harness.grpc()
+                .ping(PingRequest.newBuilder()
+                        .setTargetType(type)
+                        .setTarget(target)
+                        .build())
+                .getRemoteTimeNs();
     }
 
     private long sizeOf(int volumeId, String nodeId) {
-        var tree = harness.grpc().volumeList(VolumeListRequest.newBuilder().setVolumeId(volumeId).build()).getTopologyInfo();
+        var tree = harness.grpc()
+                .volumeList(VolumeListRequest.newBuilder().setVolumeId(volumeId).build())
+                .getTopologyInfo();
         return tree.getDataCenterInfos(0).getRackInfos(0).getDataNodeInfosList().stream()
-                .filter(node -> node.getId().equals(nodeId)).findAny().orElseThrow()
-                .getDiskInfosOrThrow("").getVolumeInfos(0).getSize();
+                .filter(node -> node.getId().equals(nodeId))
+                .findAny()
+                .orElseThrow()
+                .getDiskInfosOrThrow("")
+                .getVolumeInfos(0)
+                .getSize();
     }
 
     private void connect(FakeVolumeServer server) throws InterruptedException {
@@ -309,7 +428,10 @@ class AdministrationIT {
     }
 
     private static VolumeInformationMessage.Builder volume(int id, int placement) {
-        return VolumeInformationMessage.newBuilder().setId(id).setReplicaPlacement(placement).setVersion(3);
+        return VolumeInformationMessage.newBuilder()
+                .setId(id)
+                .setReplicaPlacement(placement)
+                .setVersion(3);
     }
 
     private static void assertFails(Status.Code code, String text, ThrowingCallable call) {

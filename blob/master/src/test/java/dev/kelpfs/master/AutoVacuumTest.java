@@ -3,7 +3,6 @@ package dev.kelpfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import dev.kelpfs.master.topology.HeartbeatSession;
 import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.topology.LocationChange;
@@ -11,6 +10,7 @@ import dev.kelpfs.master.topology.TopologySettings;
 import dev.kelpfs.master.vacuum.AutoVacuum;
 import dev.kelpfs.master.vacuum.VacuumSwitch;
 import dev.kelpfs.master.vacuum.Vacuumer;
+import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
@@ -36,7 +36,8 @@ class AutoVacuumTest {
     private final RpcRuntime rpc = RpcRuntime.start(1, threads);
     private final RpcChannels channels = new RpcChannels(rpc);
     private final ManualTicker ticker = new ManualTicker();
-    private final LiveTopology topology = new LiveTopology(new TopologySettings(SIZE_LIMIT, 0.9, false), ticker, new NoOpListener());
+    private final LiveTopology topology =
+            new LiveTopology(new TopologySettings(SIZE_LIMIT, 0.9, false), ticker, new NoOpListener());
     private final VacuumSwitch mayRun = new VacuumSwitch(() -> false);
     private volatile boolean leads = true;
     private FakeVolumeServer server;
@@ -47,7 +48,8 @@ class AutoVacuumTest {
         server = new FakeVolumeServer(rpc, "a", "dc1", "r1", 10);
         reportGarbage(1, 300);
         reportGarbage(2, 299);
-        Vacuumer vacuumer = new Vacuumer(topology, new VolumeServerCalls(channels), threads, () -> leads, 1, SIZE_LIMIT, 0);
+        Vacuumer vacuumer =
+                new Vacuumer(topology, new VolumeServerCalls(channels), threads, () -> leads, 1, SIZE_LIMIT, 0);
         vacuum = new AutoVacuum(vacuumer, mayRun, () -> leads, THRESHOLD, ticker, () -> INTERVAL);
         vacuum.start();
         ticker.awaitNext();
@@ -65,8 +67,13 @@ class AutoVacuumTest {
     /** Reports a 1000-byte volume with the given number of deleted bytes. */
     private void reportGarbage(int volume, int bytes) {
         server.addVolume(VolumeInformationMessage.newBuilder()
-                .setId(volume).setVersion(3).setSize(1000).setDeletedByteCount(bytes).setDeleteCount(1));
-        topology.processHeartbeat(new HeartbeatSession(reason -> { }), server.full().build());
+                .setId(volume)
+                .setVersion(3)
+                .setSize(1000)
+                .setDeletedByteCount(bytes)
+                .setDeleteCount(1));
+        topology.processHeartbeat(
+                new HeartbeatSession(reason -> {}), server.full().build());
     }
 
     @Test

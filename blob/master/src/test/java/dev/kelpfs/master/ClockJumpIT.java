@@ -41,17 +41,24 @@ class ClockJumpIT {
             masters.connectToLeader(server);
             assign(masters, leader, "");
             for (Duration jump : JUMPS) {
-                LeaseAdminTokenResponse lease = lease(masters, leader, "holder", LeaseAdminTokenResponse.getDefaultInstance());
+                LeaseAdminTokenResponse lease =
+                        lease(masters, leader, "holder", LeaseAdminTokenResponse.getDefaultInstance());
                 masters.setClockSkew(leader, jump);
                 masters.setClockSkew((leader + 1) % 3, jump.negated());
                 // The lock neither expires nor gets stuck; the holder keeps it.
-                assertThatThrownBy(() -> lease(masters, masters.leader(), "other", LeaseAdminTokenResponse.getDefaultInstance()))
-                        .isInstanceOf(StatusRuntimeException.class).hasMessageContaining("holder");
+                assertThatThrownBy(() ->
+                                lease(masters, masters.leader(), "other", LeaseAdminTokenResponse.getDefaultInstance()))
+                        .isInstanceOf(StatusRuntimeException.class)
+                        .hasMessageContaining("holder");
                 LeaseAdminTokenResponse kept = lease(masters, leader, "holder", lease);
                 for (int i = 0; i < 3; i++) assign(masters, i, "");
                 assign(masters, leader, "c" + jump.toHours());
-                masters.grpc(leader).releaseAdminToken(ReleaseAdminTokenRequest.newBuilder()
-                        .setLockName("shell").setPreviousToken(kept.getToken()).setPreviousLockTime(kept.getLockTsNs()).build());
+                masters.grpc(leader)
+                        .releaseAdminToken(ReleaseAdminTokenRequest.newBuilder()
+                                .setLockName("shell")
+                                .setPreviousToken(kept.getToken())
+                                .setPreviousLockTime(kept.getLockTsNs())
+                                .build());
 
                 int next = (leader + 1) % 3;
                 masters.transferLeadership(leader, next);
@@ -59,7 +66,9 @@ class ClockJumpIT {
                 leader = next;
                 assign(masters, leader, "d" + jump.toHours());
                 for (int volume : volumes) {
-                    assertThat(masters.get(leader, "/dir/lookup?volumeId=" + volume).statusCode()).isEqualTo(200);
+                    assertThat(masters.get(leader, "/dir/lookup?volumeId=" + volume)
+                                    .statusCode())
+                            .isEqualTo(200);
                 }
             }
         }
@@ -67,18 +76,29 @@ class ClockJumpIT {
 
     private void assign(ThreeMasters masters, int index, String collection) throws Exception {
         FileId id = FileId.parse(Await.value("master " + index + " assigns", ThreeMasters.LIMIT, () -> {
-            var response = masters.grpc(index).assign(AssignRequest.newBuilder()
-                    .setCount(1).setCollection(collection).setWritableVolumeCount(1).build());
+            var response = masters.grpc(index)
+                    .assign(AssignRequest.newBuilder()
+                            .setCount(1)
+                            .setCollection(collection)
+                            .setWritableVolumeCount(1)
+                            .build());
             return response.getError().isEmpty() ? Optional.of(response.getFid()) : Optional.<String>empty();
         }));
         assertThat(keys.add(id.key().bits())).as("the key of %s is new", id).isTrue();
         boolean fresh = volumes.add(id.volume().bits());
-        if (!collection.isEmpty()) assertThat(fresh).as("the volume of %s is new", id).isTrue();
+        if (!collection.isEmpty())
+            assertThat(fresh).as("the volume of %s is new", id).isTrue();
     }
 
-    private static LeaseAdminTokenResponse lease(ThreeMasters masters, int index, String client, LeaseAdminTokenResponse before) {
-        return masters.grpc(index).leaseAdminToken(LeaseAdminTokenRequest.newBuilder()
-                .setLockName("shell").setClientName(client).setMessage(client)
-                .setPreviousToken(before.getToken()).setPreviousLockTime(before.getLockTsNs()).build());
+    private static LeaseAdminTokenResponse lease(
+            ThreeMasters masters, int index, String client, LeaseAdminTokenResponse before) {
+        return masters.grpc(index)
+                .leaseAdminToken(LeaseAdminTokenRequest.newBuilder()
+                        .setLockName("shell")
+                        .setClientName(client)
+                        .setMessage(client)
+                        .setPreviousToken(before.getToken())
+                        .setPreviousLockTime(before.getLockTsNs())
+                        .build());
     }
 }

@@ -58,12 +58,16 @@ class ConversionCrashIT {
                 assertThat(masters.leader()).as("step %s", step).isZero();
                 assertThat(masters.clusterId(0)).as("step %s", step).isEqualTo(cluster);
                 assertThat(key(masters)).as("step %s", step).isGreaterThan(highest);
-                assertThat(Files.exists(state.resolve("log"))).as("standalone log after step %s", step)
+                assertThat(Files.exists(state.resolve("log")))
+                        .as("standalone log after step %s", step)
                         .isEqualTo(!migrated && !withPeers);
-                assertThat(StoredIdentity.isClusterMember(RealDisk.create(), state)).as("step %s", step).isEqualTo(migrated || withPeers);
+                assertThat(StoredIdentity.isClusterMember(RealDisk.create(), state))
+                        .as("step %s", step)
+                        .isEqualTo(migrated || withPeers);
                 masters.stop(0);
             }
-            System.out.println("ConversionCrashIT: crashes left " + standaloneCount + " standalone and " + migratedCount + " migrated masters");
+            System.out.println("ConversionCrashIT: crashes left " + standaloneCount + " standalone and " + migratedCount
+                    + " migrated masters");
             assertThat(standaloneCount).isGreaterThan(3);
             assertThat(migratedCount).as("the last run completed").isGreaterThan(1);
         }
@@ -89,19 +93,27 @@ class ConversionCrashIT {
             masters.startOn(disk, 0, 0, new int[0]);
             long highest = key(masters);
             masters.start(1, 0, 0, 1);
-            RaftAddServerRequest add = RaftAddServerRequest.newBuilder().setId(masters.address(1).http()).build();
+            RaftAddServerRequest add = RaftAddServerRequest.newBuilder()
+                    .setId(masters.address(1).http())
+                    .build();
             Path log = masters.stateOf(0, 0).resolve("log");
             // The first rename writes an identity without a cluster; the second is the last step of the migration.
             renamesLeft.set(2);
-            assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add)).hasMessageContaining("repair the disk and restart it");
+            assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add))
+                    .hasMessageContaining("repair the disk and restart it");
             byte[] atFailure = Files.readAllBytes(log);
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add)).isInstanceOf(StatusRuntimeException.class);
             assertThat(Files.readAllBytes(log)).isEqualTo(atFailure);
 
             masters.stop(0);
             masters.start(0, 0, 0, 1);
-            Await.until("both masters are members", ThreeMasters.LIMIT, () -> masters.grpc(masters.leader())
-                    .raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()).getClusterServersCount() == 2);
+            Await.until(
+                    "both masters are members",
+                    ThreeMasters.LIMIT,
+                    () -> masters.grpc(masters.leader())
+                                    .raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance())
+                                    .getClusterServersCount()
+                            == 2);
             assertThat(key(masters)).isGreaterThan(highest);
             assertThat(log).doesNotExist();
         }
@@ -130,7 +142,9 @@ class ConversionCrashIT {
             return Await.value("the master assigns an id", ThreeMasters.LIMIT, () -> {
                 try {
                     AssignRequest one = AssignRequest.newBuilder().setCount(1).build();
-                    return Optional.of(FileId.parse(masters.grpc(0).assign(one).getFid()).key().bits());
+                    return Optional.of(FileId.parse(masters.grpc(0).assign(one).getFid())
+                            .key()
+                            .bits());
                 } catch (StatusRuntimeException notYet) {
                     return Optional.<Long>empty();
                 }

@@ -58,8 +58,16 @@ class ElectedTest {
                 RpcChannels channels = new RpcChannels(runtime);
                 SlowLog log = new SlowLog(LocalLog.open(new MemoryDisk(), Path.of("/m"), Ticker.system(), "test"))) {
             MasterParts master = new MasterParts(new MasterParts.World(
-                    log, address, List.of(address), "c", InstantSource.system(), Ticker.system(), new Random(1), channels, threads,
-                    () -> { }));
+                    log,
+                    address,
+                    List.of(address),
+                    "c",
+                    InstantSource.system(),
+                    Ticker.system(),
+                    new Random(1),
+                    channels,
+                    threads,
+                    () -> {}));
             threads.submit(() -> {
                 master.start();
                 return true;
@@ -70,13 +78,22 @@ class ElectedTest {
                     runtime, RpcServerOptions.on(List.of(new InetSocketAddress(loopback, 0))), services, () -> "id")) {
                 log.awaitProposal();
                 ServerAddress real = new ServerAddress(loopback.getHostAddress(), 1, server.port());
-                StreamObserver<Heartbeat> heartbeats = SeaweedGrpc.newStub(channels.to(real)).sendHeartbeat(new Recorder<>(responses, ends));
-                heartbeats.onNext(Heartbeat.newBuilder().setIp("a").setPort(8080).setGrpcPort(18080)
+                StreamObserver<Heartbeat> heartbeats =
+                        SeaweedGrpc.newStub(channels.to(real)).sendHeartbeat(new Recorder<>(responses, ends));
+                heartbeats.onNext(Heartbeat.newBuilder()
+                        .setIp("a")
+                        .setPort(8080)
+                        .setGrpcPort(18080)
                         .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(7))
-                        .setVolumeDigest(0).setHasNoVolumes(true).build());
+                        .setVolumeDigest(0)
+                        .setHasNoVolumes(true)
+                        .build());
                 log.commit();
-                assertThat(responses.poll(LIMIT_SECONDS, TimeUnit.SECONDS)).as("a response on the same stream").isNotNull()
-                        .extracting(HeartbeatResponse::getVolumeSizeLimit).isNotEqualTo(0L);
+                assertThat(responses.poll(LIMIT_SECONDS, TimeUnit.SECONDS))
+                        .as("a response on the same stream")
+                        .isNotNull()
+                        .extracting(HeartbeatResponse::getVolumeSizeLimit)
+                        .isNotEqualTo(0L);
                 assertThat(ends).isEmpty();
                 heartbeats.onCompleted();
             } finally {
@@ -86,7 +103,8 @@ class ElectedTest {
     }
 
     /** A log that commits nothing until the test allows it. */
-    private record SlowLog(LocalLog delegate, CompletableFuture<Void> proposed, CompletableFuture<Void> commits) implements StateLog {
+    private record SlowLog(LocalLog delegate, CompletableFuture<Void> proposed, CompletableFuture<Void> commits)
+            implements StateLog {
         SlowLog(LocalLog delegate) {
             this(delegate, new CompletableFuture<>(), new CompletableFuture<>());
         }

@@ -44,7 +44,9 @@ class ErasureCodedVolumesIT {
 
             masters.stop(first);
             int second = masters.leader();
-            assertThat(findsAll(masters, second, low, high)).as("the new leader").isTrue();
+            assertThat(findsAll(masters, second, low, high))
+                    .as("the new leader")
+                    .isTrue();
             LookupEcVolumeResponse shards = masters.grpc(second).lookupEcVolume(lookup(7));
             assertThat(shards.getShardIdLocations(4).getLocations(0).getUrl()).isEqualTo(low.url());
             assertThat(shards.getShardIdLocations(5).getLocations(0).getUrl()).isEqualTo(high.url());
@@ -70,7 +72,10 @@ class ErasureCodedVolumesIT {
     }
 
     private static VolumeInformationMessage.Builder volume(int id, String collection) {
-        return VolumeInformationMessage.newBuilder().setId(id).setCollection(collection).setVersion(3);
+        return VolumeInformationMessage.newBuilder()
+                .setId(id)
+                .setCollection(collection)
+                .setVersion(3);
     }
 
     @FunctionalInterface
@@ -80,17 +85,26 @@ class ErasureCodedVolumesIT {
 
     /** Waits until the volume is in the registry, which implies that the shards from the same heartbeat are too. */
     private static void awaitCommitted(String collection, HttpGetter master) throws InterruptedException {
-        Await.until("the registry has the volume of collection " + collection + " and its shards", ThreeMasters.LIMIT,
+        Await.until(
+                "the registry has the volume of collection " + collection + " and its shards",
+                ThreeMasters.LIMIT,
                 () -> master.get("/dir/assign?collection=" + collection).statusCode() == 200);
     }
 
-    private static void awaitAll(ThreeMasters masters, int master, FakeVolumeServer low, FakeVolumeServer high) throws Exception {
-        Await.until("master " + master + " finds all shards", ThreeMasters.LIMIT, () -> findsAll(masters, master, low, high));
+    private static void awaitAll(ThreeMasters masters, int master, FakeVolumeServer low, FakeVolumeServer high)
+            throws Exception {
+        Await.until(
+                "master " + master + " finds all shards",
+                ThreeMasters.LIMIT,
+                () -> findsAll(masters, master, low, high));
     }
 
-    private static boolean findsAll(ThreeMasters masters, int master, FakeVolumeServer low, FakeVolumeServer high) throws Exception {
+    private static boolean findsAll(ThreeMasters masters, int master, FakeVolumeServer low, FakeVolumeServer high)
+            throws Exception {
         HttpResponse<String> response = masters.get(master, LOOKUP);
-        return response.statusCode() == 200 && response.body().contains(low.url()) && response.body().contains(high.url());
+        return response.statusCode() == 200
+                && response.body().contains(low.url())
+                && response.body().contains(high.url());
     }
 
     @Test
@@ -108,13 +122,24 @@ class ErasureCodedVolumesIT {
                 server.join(harness.address());
                 awaitCommitted("gone", harness::get);
             }
-            Await.until("the server is marked down", Await.MAX_TIMEOUT,
-                    () -> harness.masters().health(HealthRequest.getDefaultInstance()).getDownInAll() == 1);
+            Await.until(
+                    "the server is marked down",
+                    Await.MAX_TIMEOUT,
+                    () -> harness.masters()
+                                    .health(HealthRequest.getDefaultInstance())
+                                    .getDownInAll()
+                            == 1);
             assertThat(harness.get("/dir/lookup?volumeId=8").body())
                     .contains("volume id 8 is only on disconnected servers (gone)");
-            assertThatThrownBy(() -> harness.grpc().lookupEcVolume(lookup(8))).hasMessageContaining("volume id 8 is only on disconnected servers (gone)");
-            assertThat(harness.grpc().collectionList(CollectionListRequest.newBuilder().setIncludeEcVolumes(true).build())
-                    .getCollectionsList()).extracting(collection -> collection.getName()).containsExactly("old", "older");
+            assertThatThrownBy(() -> harness.grpc().lookupEcVolume(lookup(8)))
+                    .hasMessageContaining("volume id 8 is only on disconnected servers (gone)");
+            assertThat(harness.grpc()
+                            .collectionList(CollectionListRequest.newBuilder()
+                                    .setIncludeEcVolumes(true)
+                                    .build())
+                            .getCollectionsList())
+                    .extracting(collection -> collection.getName())
+                    .containsExactly("old", "older");
             assertThatThrownBy(() -> forget(harness, url, false))
                     .hasMessageContaining("has volumes 5, 7 (shards 0 3), 8 (shards 0) from");
 
@@ -139,6 +164,11 @@ class ErasureCodedVolumesIT {
     }
 
     private static int forget(MasterHarness harness, String server, boolean force) {
-        return harness.masters().forgetServer(ForgetServerRequest.newBuilder().setServer(server).setForce(force).build()).getVolumes();
+        return harness.masters()
+                .forgetServer(ForgetServerRequest.newBuilder()
+                        .setServer(server)
+                        .setForce(force)
+                        .build())
+                .getVolumes();
     }
 }

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class FailedWriteIT {
     @Test
     void connectionRefusedMarksServerDownUntilReconnect() throws Exception {
-        try (MasterHarness harness = new MasterHarness(); PortPair unused = PortPair.reserve()) {
+        try (MasterHarness harness = new MasterHarness();
+                PortPair unused = PortPair.reserve()) {
             FakeVolumeServer gone = harness.connected("gone", "r1", 100);
             harness.grpc().assign(AssignRequest.getDefaultInstance());
             harness.connected("other", "r1", 100);
@@ -29,9 +30,13 @@ class FailedWriteIT {
             Status end = gone.ends.poll(60, TimeUnit.SECONDS);
             assertThat(end).as("the heartbeat stream was closed").isNotNull();
             assertThat(end.getDescription()).contains("refuses connections");
-            Await.until("its volumes are unavailable", Await.MAX_TIMEOUT,
+            Await.until(
+                    "its volumes are unavailable",
+                    Await.MAX_TIMEOUT,
                     () -> harness.get("/dir/lookup?volumeId=1").statusCode() == 503);
-            assertThat(harness.get("/dir/lookup?volumeId=1").body()).as("the location is still known").contains("is only on disconnected servers (gone)");
+            assertThat(harness.get("/dir/lookup?volumeId=1").body())
+                    .as("the location is still known")
+                    .contains("is only on disconnected servers (gone)");
             gone.join(harness.address());
             assertThat(harness.get("/dir/lookup?volumeId=1").body()).contains(gone.url());
         }
@@ -72,7 +77,9 @@ class FailedWriteIT {
                 masters.reportFailedWrite(masters.leader(), server.url(), true);
                 return server.pings.get() > again;
             });
-            assertThat(masters.get(leader, "/dir/status").body()).as("a server that responds stays up").contains(server.url());
+            assertThat(masters.get(leader, "/dir/status").body())
+                    .as("a server that responds stays up")
+                    .contains(server.url());
         }
     }
 }

@@ -75,14 +75,17 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     final AtomicInteger maxConcurrentCompactions = new AtomicInteger();
     /** Permits for creating volumes; requests block until one is available. */
     final Semaphore creationPermits = new Semaphore(Integer.MAX_VALUE);
+
     final AtomicInteger pendingCreations = new AtomicInteger();
     /** If true, sends only one heartbeat, like a process that then hangs. Set before connecting. */
     volatile boolean sendsOneHeartbeat;
+
     volatile boolean rejectsVolumes;
     volatile boolean rejectsDeletions;
     volatile boolean rejectsVacuum;
     /** If true, pings get no response, as with a hung process. */
     volatile boolean ignoresPings;
+
     private final AtomicInteger compacting = new AtomicInteger();
     private volatile int httpPort;
     private volatile int grpcPort;
@@ -91,6 +94,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     private final AtomicInteger streams = new AtomicInteger();
     /** Increases after each connection attempt that times out, because a busy machine may need longer. */
     private long responseTimeoutSeconds = 2;
+
     private volatile @Nullable StreamObserver<Heartbeat> stream;
 
     FakeVolumeServer(RpcRuntime runtime, String id, String dataCenter, String rack, int slots) throws IOException {
@@ -102,15 +106,18 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
      *
      * @param access the TLS settings for connecting to masters
      */
-    FakeVolumeServer(RpcRuntime runtime, ClientTls access, String id, String dataCenter, String rack, int slots) throws IOException {
+    FakeVolumeServer(RpcRuntime runtime, ClientTls access, String id, String dataCenter, String rack, int slots)
+            throws IOException {
         this.id = id;
         this.dataCenter = dataCenter;
         this.rack = rack;
         this.slots = slots;
         this.channels = new RpcChannels(runtime, access);
         this.server = RpcServer.start(
-                runtime, RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
-                List.of(this), () -> "test");
+                runtime,
+                RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
+                List.of(this),
+                () -> "test");
     }
 
     /** Adds a volume before the server connects. */
@@ -120,8 +127,13 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
 
     /** Adds EC shards, one per set bit, before the server connects. */
     void addShards(int volumeId, String collection, int bits) {
-        shards.put(volumeId, VolumeEcShardInformationMessage.newBuilder()
-                .setId(volumeId).setCollection(collection).setEcIndexBits(bits).build());
+        shards.put(
+                volumeId,
+                VolumeEcShardInformationMessage.newBuilder()
+                        .setId(volumeId)
+                        .setCollection(collection)
+                        .setEcIndexBits(bits)
+                        .build());
     }
 
     /** Adds a volume that is in the server's directory but not served. Only Kelp volume servers report these. */
@@ -152,7 +164,8 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
             }
         });
         Heartbeat.Builder first = full();
-        unserved.forEach(volumeId -> first.addDeletedVolumes(VolumeShortInformationMessage.newBuilder().setId(volumeId)));
+        unserved.forEach(volumeId -> first.addDeletedVolumes(
+                VolumeShortInformationMessage.newBuilder().setId(volumeId)));
         stream = opened;
         send(first);
         if (!sendsOneHeartbeat) Thread.ofVirtual().name(id + " beats").start(() -> beat(opened));
@@ -164,7 +177,11 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
             while (stream == current) {
                 Thread.sleep(HEARTBEAT_INTERVAL_MILLIS);
                 synchronized (this) {
-                    if (stream == current) current.onNext(Heartbeat.newBuilder().setIp("127.0.0.1").setPort(httpPort()).build());
+                    if (stream == current)
+                        current.onNext(Heartbeat.newBuilder()
+                                .setIp("127.0.0.1")
+                                .setPort(httpPort())
+                                .build());
                 }
             }
         } catch (InterruptedException | IllegalStateException over) {
@@ -192,7 +209,10 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
 
     /** Waits for the master's next response. */
     HeartbeatResponse awaitResponse() throws InterruptedException {
-        return Await.value("a response for " + id, Await.MAX_TIMEOUT, () -> Optional.ofNullable(responses.poll(1, TimeUnit.SECONDS)));
+        return Await.value(
+                "a response for " + id,
+                Await.MAX_TIMEOUT,
+                () -> Optional.ofNullable(responses.poll(1, TimeUnit.SECONDS)));
     }
 
     synchronized void send(Heartbeat.Builder beat) {
@@ -206,9 +226,13 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
 
     Heartbeat.Builder full() {
         return Heartbeat.newBuilder()
-                .setIp("127.0.0.1").setPort(httpPort()).setGrpcPort(grpcPort == 0 ? server.port() : grpcPort)
-                .setPublicUrl(publicUrl.isEmpty() ? url() : publicUrl).setId(id)
-                .setDataCenter(dataCenter).setRack(rack)
+                .setIp("127.0.0.1")
+                .setPort(httpPort())
+                .setGrpcPort(grpcPort == 0 ? server.port() : grpcPort)
+                .setPublicUrl(publicUrl.isEmpty() ? url() : publicUrl)
+                .setId(id)
+                .setDataCenter(dataCenter)
+                .setRack(rack)
                 .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(slots))
                 .addLocationUuids("directory of " + (directory.isEmpty() ? id : directory))
                 .addAllVolumes(volumes.values())
@@ -249,14 +273,21 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     @Override
     public void allocateVolume(AllocateVolumeRequest request, StreamObserver<AllocateVolumeResponse> response) {
         if (rejectsVolumes) {
-            response.onError(Status.UNKNOWN.withDescription("disk of " + id + " is full").asRuntimeException());
+            response.onError(
+                    Status.UNKNOWN.withDescription("disk of " + id + " is full").asRuntimeException());
             return;
         }
         pendingCreations.incrementAndGet();
         creationPermits.acquireUninterruptibly();
-        volumes.put(request.getVolumeId(), VolumeInformationMessage.newBuilder()
-                .setId(request.getVolumeId()).setCollection(request.getCollection()).setVersion(3)
-                .setReplicaPlacement(Integer.parseInt(request.getReplication())).setSize(8).build());
+        volumes.put(
+                request.getVolumeId(),
+                VolumeInformationMessage.newBuilder()
+                        .setId(request.getVolumeId())
+                        .setCollection(request.getCollection())
+                        .setVersion(3)
+                        .setReplicaPlacement(Integer.parseInt(request.getReplication()))
+                        .setSize(8)
+                        .build());
         pendingCreations.decrementAndGet();
         response.onNext(AllocateVolumeResponse.getDefaultInstance());
         response.onCompleted();
@@ -272,7 +303,8 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     @Override
     public void deleteCollection(DeleteCollectionRequest request, StreamObserver<DeleteCollectionResponse> response) {
         if (rejectsDeletions) {
-            response.onError(Status.UNKNOWN.withDescription(id + " deletes nothing").asRuntimeException());
+            response.onError(
+                    Status.UNKNOWN.withDescription(id + " deletes nothing").asRuntimeException());
             return;
         }
         volumes.values().removeIf(volume -> volume.getCollection().equals(request.getCollection()));
@@ -281,41 +313,55 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     }
 
     @Override
-    public void vacuumVolumeCheck(VacuumVolumeCheckRequest request, StreamObserver<VacuumVolumeCheckResponse> response) {
+    public void vacuumVolumeCheck(
+            VacuumVolumeCheckRequest request, StreamObserver<VacuumVolumeCheckResponse> response) {
         VolumeInformationMessage volume = volumes.get(request.getVolumeId());
         response.onNext(VacuumVolumeCheckResponse.newBuilder()
-                .setGarbageRatio((double) volume.getDeletedByteCount() / volume.getSize()).build());
+                .setGarbageRatio((double) volume.getDeletedByteCount() / volume.getSize())
+                .build());
         response.onCompleted();
     }
 
     @Override
-    public void vacuumVolumeCompact(VacuumVolumeCompactRequest request, StreamObserver<VacuumVolumeCompactResponse> response) {
+    public void vacuumVolumeCompact(
+            VacuumVolumeCompactRequest request, StreamObserver<VacuumVolumeCompactResponse> response) {
         calls.add("compact " + request.getVolumeId());
         if (rejectsVacuum) {
-            response.onError(Status.UNKNOWN.withDescription("no space left on " + id).asRuntimeException());
+            response.onError(
+                    Status.UNKNOWN.withDescription("no space left on " + id).asRuntimeException());
             return;
         }
         compacting.accumulateAndGet(1, (now, one) -> {
             maxConcurrentCompactions.accumulateAndGet(now + one, Math::max);
             return now + one;
         });
-        response.onNext(VacuumVolumeCompactResponse.newBuilder().setProcessedBytes(1).build());
+        response.onNext(
+                VacuumVolumeCompactResponse.newBuilder().setProcessedBytes(1).build());
         compacting.decrementAndGet();
         response.onCompleted();
     }
 
     @Override
-    public void vacuumVolumeCommit(VacuumVolumeCommitRequest request, StreamObserver<VacuumVolumeCommitResponse> response) {
+    public void vacuumVolumeCommit(
+            VacuumVolumeCommitRequest request, StreamObserver<VacuumVolumeCommitResponse> response) {
         calls.add("commit " + request.getVolumeId());
-        VolumeInformationMessage volume = volumes.computeIfPresent(request.getVolumeId(), (unused, old) -> old.toBuilder()
-                .setSize(old.getSize() - old.getDeletedByteCount()).setDeletedByteCount(0).setDeleteCount(0)
-                .setCompactRevision(old.getCompactRevision() + 1).build());
-        response.onNext(VacuumVolumeCommitResponse.newBuilder().setVolumeSize(volume.getSize()).build());
+        VolumeInformationMessage volume = volumes.computeIfPresent(
+                request.getVolumeId(),
+                (unused, old) -> old.toBuilder()
+                        .setSize(old.getSize() - old.getDeletedByteCount())
+                        .setDeletedByteCount(0)
+                        .setDeleteCount(0)
+                        .setCompactRevision(old.getCompactRevision() + 1)
+                        .build());
+        response.onNext(VacuumVolumeCommitResponse.newBuilder()
+                .setVolumeSize(volume.getSize())
+                .build());
         response.onCompleted();
     }
 
     @Override
-    public void vacuumVolumeCleanup(VacuumVolumeCleanupRequest request, StreamObserver<VacuumVolumeCleanupResponse> response) {
+    public void vacuumVolumeCleanup(
+            VacuumVolumeCleanupRequest request, StreamObserver<VacuumVolumeCleanupResponse> response) {
         calls.add("cleanup " + request.getVolumeId());
         response.onNext(VacuumVolumeCleanupResponse.getDefaultInstance());
         response.onCompleted();
@@ -325,7 +371,10 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     public void ping(PingRequest request, StreamObserver<PingResponse> response) {
         pings.incrementAndGet();
         if (ignoresPings) return;
-        response.onNext(PingResponse.newBuilder().setStartTimeNs(PING_TIME).setStopTimeNs(PING_TIME).build());
+        response.onNext(PingResponse.newBuilder()
+                .setStartTimeNs(PING_TIME)
+                .setStopTimeNs(PING_TIME)
+                .build());
         response.onCompleted();
     }
 

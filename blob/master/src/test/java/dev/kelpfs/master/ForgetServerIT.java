@@ -40,7 +40,9 @@ class ForgetServerIT {
 
             server.join(harness.address());
             int volume = server.volumes.keySet().iterator().next();
-            Await.until("its volumes are found again", Await.MAX_TIMEOUT,
+            Await.until(
+                    "its volumes are found again",
+                    Await.MAX_TIMEOUT,
                     () -> harness.get("/dir/lookup?volumeId=" + volume).body().contains(server.url()));
         }
     }
@@ -52,7 +54,8 @@ class ForgetServerIT {
             server.disconnect();
             Await.until("the server is marked down", Await.MAX_TIMEOUT, () -> down(harness) == 1);
             FakeVolumeServer again = harness.server("new", "dc1", "r1", 100);
-            again.setHttpPort(Integer.parseInt(server.url().substring(server.url().indexOf(':') + 1)));
+            again.setHttpPort(
+                    Integer.parseInt(server.url().substring(server.url().indexOf(':') + 1)));
             again.join(harness.address());
             forget(harness, server.url(), true);
             assertThat(down(harness)).isZero();
@@ -67,9 +70,13 @@ class ForgetServerIT {
     void recognizesServerAfterAddressChange() throws Exception {
         try (MasterHarness harness = new MasterHarness()) {
             FakeVolumeServer server = harness.server("old", "dc1", "r1", 100);
-            for (int id = 5; id <= 6; id++) server.addVolume(VolumeInformationMessage.newBuilder().setId(id).setVersion(3));
+            for (int id = 5; id <= 6; id++)
+                server.addVolume(VolumeInformationMessage.newBuilder().setId(id).setVersion(3));
             server.join(harness.address());
-            Await.until("the server's volumes are committed", Await.MAX_TIMEOUT, () -> harness.get("/dir/assign").statusCode() == 200);
+            Await.until(
+                    "the server's volumes are committed",
+                    Await.MAX_TIMEOUT,
+                    () -> harness.get("/dir/assign").statusCode() == 200);
             server.disconnect();
             Await.until("the server is marked down", Await.MAX_TIMEOUT, () -> down(harness) == 1);
             FakeVolumeServer again = harness.server("new", "dc1", "r1", 100);
@@ -93,16 +100,25 @@ class ForgetServerIT {
             String url;
             try (FakeVolumeServer server = new FakeVolumeServer(harness.rpc, "old", "dc1", "r1", 100)) {
                 url = server.url();
-                server.addVolume(VolumeInformationMessage.newBuilder().setId(5).setCollection("old").setVersion(3));
+                server.addVolume(VolumeInformationMessage.newBuilder()
+                        .setId(5)
+                        .setCollection("old")
+                        .setVersion(3));
                 server.addUnserved(7);
                 server.join(harness.address());
-                Await.until("the server's volumes are committed", Await.MAX_TIMEOUT,
+                Await.until(
+                        "the server's volumes are committed",
+                        Await.MAX_TIMEOUT,
                         () -> harness.get("/dir/assign?collection=old").statusCode() == 200);
                 harness.restart();
-                assertThat(harness.get("/dir/lookup?volumeId=7").statusCode()).as("the volume is not reported as deleted").isEqualTo(503);
+                assertThat(harness.get("/dir/lookup?volumeId=7").statusCode())
+                        .as("the volume is not reported as deleted")
+                        .isEqualTo(503);
             }
             Await.until("the server is marked down", Await.MAX_TIMEOUT, () -> down(harness) == 1);
-            assertThat(harness.get("/dir/lookup?volumeId=7").statusCode()).as("the volume is not reported as deleted").isEqualTo(503);
+            assertThat(harness.get("/dir/lookup?volumeId=7").statusCode())
+                    .as("the volume is not reported as deleted")
+                    .isEqualTo(503);
             assertRejected(harness, url, false, "no live server has volumes 5, 7 (not served by this server) from");
             assertThat(forget(harness, url, true)).isEqualTo(2);
             assertThat(down(harness)).isZero();
@@ -115,27 +131,46 @@ class ForgetServerIT {
     void tracksOfflineFilers() throws Exception {
         try (MasterHarness harness = new MasterHarness()) {
             harness.connected("v", "r1", 100);
-            assertThat(harness.get("/vol/grow?count=1&collection=pics").statusCode()).isEqualTo(200);
-            StreamObserver<KeepConnectedRequest> kelp = connect(harness, KelpPeerHeader.announced(0xcafe), "main", "10.0.0.1:8888.18888");
-            StreamObserver<KeepConnectedRequest> copy = connect(harness, KelpPeerHeader.announced(7), "main", "10.0.0.2:8888");
-            StreamObserver<KeepConnectedRequest> seaweed = connect(harness, KelpPeerHeader.announced(), "", "10.0.0.3:8888");
-            Await.until("all filers are registered", Await.MAX_TIMEOUT, () -> filers(harness, true).size() == 3);
+            assertThat(harness.get("/vol/grow?count=1&collection=pics").statusCode())
+                    .isEqualTo(200);
+            StreamObserver<KeepConnectedRequest> kelp =
+                    connect(harness, KelpPeerHeader.announced(0xcafe), "main", "10.0.0.1:8888.18888");
+            StreamObserver<KeepConnectedRequest> copy =
+                    connect(harness, KelpPeerHeader.announced(7), "main", "10.0.0.2:8888");
+            StreamObserver<KeepConnectedRequest> seaweed =
+                    connect(harness, KelpPeerHeader.announced(), "", "10.0.0.3:8888");
+            Await.until(
+                    "all filers are registered",
+                    Await.MAX_TIMEOUT,
+                    () -> filers(harness, true).size() == 3);
             kelp.onCompleted();
-            Await.until("one filer is offline", Await.MAX_TIMEOUT, () -> filers(harness, false).equals(List.of("10.0.0.1:8888.18888")));
+            Await.until(
+                    "one filer is offline",
+                    Await.MAX_TIMEOUT,
+                    () -> filers(harness, false).equals(List.of("10.0.0.1:8888.18888")));
             copy.onCompleted();
             seaweed.onCompleted();
-            Await.until("all filers are offline", Await.MAX_TIMEOUT, () -> filers(harness, false).size() == 3);
+            Await.until(
+                    "all filers are offline",
+                    Await.MAX_TIMEOUT,
+                    () -> filers(harness, false).size() == 3);
             harness.restart();
             assertThat(filers(harness, false)).as("after a master restart").hasSize(3);
             HttpResponse<String> rejected = harness.get("/col/delete?collection=pics");
             assertThat(rejected.statusCode()).isEqualTo(409);
-            assertThat(rejected.body()).contains("10.0.0.1:8888 in group main", "10.0.0.3:8888,", "cluster.forget -filer=");
+            assertThat(rejected.body())
+                    .contains("10.0.0.1:8888 in group main", "10.0.0.3:8888,", "cluster.forget -filer=");
 
             // A filer is identified by its store, regardless of its address and group.
             connect(harness, KelpPeerHeader.announced(0xcafe), "moved", "10.0.0.9:8888");
-            Await.until("the filer is back online", Await.MAX_TIMEOUT, () -> filers(harness, true).equals(List.of("10.0.0.9:8888")));
-            assertThatThrownBy(() -> forgetFiler(harness, "10.0.0.9:8888")).hasMessageContaining("is connected; stop it first");
-            assertThatThrownBy(() -> forgetFiler(harness, "10.0.0.1:8888")).hasMessageContaining("unknown filer 10.0.0.1:8888");
+            Await.until(
+                    "the filer is back online",
+                    Await.MAX_TIMEOUT,
+                    () -> filers(harness, true).equals(List.of("10.0.0.9:8888")));
+            assertThatThrownBy(() -> forgetFiler(harness, "10.0.0.9:8888"))
+                    .hasMessageContaining("is connected; stop it first");
+            assertThatThrownBy(() -> forgetFiler(harness, "10.0.0.1:8888"))
+                    .hasMessageContaining("unknown filer 10.0.0.1:8888");
             forgetFiler(harness, "7");
             forgetFiler(harness, "10.0.0.3:8888");
             assertThat(harness.get("/col/delete?collection=pics").statusCode()).isEqualTo(204);
@@ -144,27 +179,46 @@ class ForgetServerIT {
 
     private static StreamObserver<KeepConnectedRequest> connect(
             MasterHarness harness, ClientInterceptor headers, String group, String address) {
-        StreamObserver<KeepConnectedRequest> stream = harness.asyncGrpc().withInterceptors(headers)
+        StreamObserver<KeepConnectedRequest> stream = harness.asyncGrpc()
+                .withInterceptors(headers)
                 .keepConnected(new Recorder<>(new LinkedBlockingQueue<>(), new LinkedBlockingQueue<>()));
-        stream.onNext(KeepConnectedRequest.newBuilder().setClientType("filer").setFilerGroup(group).setClientAddress(address).build());
+        stream.onNext(KeepConnectedRequest.newBuilder()
+                .setClientType("filer")
+                .setFilerGroup(group)
+                .setClientAddress(address)
+                .build());
         return stream;
     }
 
     private static List<String> filers(MasterHarness harness, boolean served) {
         return harness.masters().health(HealthRequest.getDefaultInstance()).getFilersList().stream()
-                .filter(store -> store.getServed() == served).map(store -> store.getFiler().getAddress()).sorted().toList();
+                .filter(store -> store.getServed() == served)
+                .map(store -> store.getFiler().getAddress())
+                .sorted()
+                .toList();
     }
 
     private static void forgetFiler(MasterHarness harness, String filer) {
-        harness.masters().forgetServer(ForgetServerRequest.newBuilder().setServer(filer).setIsFiler(true).build());
+        harness.masters()
+                .forgetServer(ForgetServerRequest.newBuilder()
+                        .setServer(filer)
+                        .setIsFiler(true)
+                        .build());
     }
 
     private static void assertRejected(MasterHarness harness, String server, boolean force, String reason) {
-        assertThatThrownBy(() -> forget(harness, server, force)).hasMessageContaining("FAILED_PRECONDITION").hasMessageContaining(reason);
+        assertThatThrownBy(() -> forget(harness, server, force))
+                .hasMessageContaining("FAILED_PRECONDITION")
+                .hasMessageContaining(reason);
     }
 
     private static int forget(MasterHarness harness, String server, boolean force) {
-        return harness.masters().forgetServer(ForgetServerRequest.newBuilder().setServer(server).setForce(force).build()).getVolumes();
+        return harness.masters()
+                .forgetServer(ForgetServerRequest.newBuilder()
+                        .setServer(server)
+                        .setForce(force)
+                        .build())
+                .getVolumes();
     }
 
     private static int down(MasterHarness harness) {

@@ -32,18 +32,29 @@ class GrowingMasterIT {
     void growsAndShrinksWhileRunning(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
             startStandalone(masters);
-            assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 1))).isInstanceOf(StatusRuntimeException.class)
-                    .hasMessageContaining("no master responded at").hasMessageContaining("-peers=" + masters.address(0).http());
-            assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 0))).hasMessageContaining("is this master's own address");
+            assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 1)))
+                    .isInstanceOf(StatusRuntimeException.class)
+                    .hasMessageContaining("no master responded at")
+                    .hasMessageContaining("-peers=" + masters.address(0).http());
+            assertThatThrownBy(() -> masters.grpc(0).raftAddServer(add(masters, 0)))
+                    .hasMessageContaining("is this master's own address");
             // The optional second address is the gRPC address.
-            RaftAddServerRequest twoAddresses = add(masters, 1).toBuilder().setAddress(masters.address(2).grpc()).build();
+            RaftAddServerRequest twoAddresses = add(masters, 1).toBuilder()
+                    .setAddress(masters.address(2).grpc())
+                    .build();
             assertThatThrownBy(() -> masters.grpc(0).raftAddServer(twoAddresses))
-                    .hasMessageContaining("no master responded at " + masters.address(2).grpc());
+                    .hasMessageContaining(
+                            "no master responded at " + masters.address(2).grpc());
             assertThat(masters.stateOf(0, 0).resolve("log")).exists();
 
             masters.start(1, 0, 0, 1);
-            Await.until("the new master reports the command to run", ThreeMasters.LIMIT, () -> masters.get(1, "/cluster/status").body()
-                    .contains("cluster.raft.add -id=" + masters.address(1).http()));
+            Await.until(
+                    "the new master reports the command to run",
+                    ThreeMasters.LIMIT,
+                    () -> masters.get(1, "/cluster/status")
+                            .body()
+                            .contains(
+                                    "cluster.raft.add -id=" + masters.address(1).http()));
             masters.grpc(0).raftAddServer(add(masters, 1));
             assertThat(members(masters, 0)).isEqualTo(2);
             assertAssigns(masters, 0);
@@ -62,9 +73,15 @@ class GrowingMasterIT {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
             startStandalone(masters);
             masters.start(1, 0);
-            Await.until("the second master reports the third as missing", ThreeMasters.LIMIT, () ->
-                    masters.get(1, "/cluster/status").body().contains("missing [" + masters.address(2).http() + "]"));
-            assertThat(members(masters, 0)).as("two masters would tolerate no failure").isEqualTo(1);
+            Await.until(
+                    "the second master reports the third as missing",
+                    ThreeMasters.LIMIT,
+                    () -> masters.get(1, "/cluster/status")
+                            .body()
+                            .contains("missing [" + masters.address(2).http() + "]"));
+            assertThat(members(masters, 0))
+                    .as("two masters would tolerate no failure")
+                    .isEqualTo(1);
             masters.start(2, 0);
             Await.until("all three are members", ThreeMasters.LIMIT, () -> members(masters, 0) == 3);
             assertThat(masters.leader()).as("the original leader").isZero();
@@ -93,7 +110,10 @@ class GrowingMasterIT {
             masters.stop(0);
             Files.write(state.resolve("log"), log);
             masters.start(0, 0);
-            Await.until("the first master is ready again", ThreeMasters.LIMIT, () -> masters.get(0, "/readyz").statusCode() == 200);
+            Await.until(
+                    "the first master is ready again",
+                    ThreeMasters.LIMIT,
+                    () -> masters.get(0, "/readyz").statusCode() == 200);
             assertThat(state.resolve("log")).doesNotExist();
             assertSurvivesLossOfFirst(masters);
             masters.start(0, 0);
@@ -121,8 +141,11 @@ class GrowingMasterIT {
     }
 
     private void shrinksToOne(ThreeMasters masters, int last) throws Exception {
-        Await.until("the last master is ready", ThreeMasters.LIMIT, () -> masters.get(last, "/readyz").statusCode() == 200
-                && !masters.get(last, "/cluster/status").body().contains("WaitsFor"));
+        Await.until(
+                "the last master is ready",
+                ThreeMasters.LIMIT,
+                () -> masters.get(last, "/readyz").statusCode() == 200
+                        && !masters.get(last, "/cluster/status").body().contains("WaitsFor"));
         for (int i = 0; i < 3; i++) {
             if (i == last) continue;
             String gone = masters.address(i).http();
@@ -130,7 +153,9 @@ class GrowingMasterIT {
                 int leader = masters.leader();
                 // The response to an earlier attempt may have been lost.
                 if (!isMember(masters, leader, gone)) return true;
-                masters.grpc(leader).raftRemoveServer(RaftRemoveServerRequest.newBuilder().setId(gone).build());
+                masters.grpc(leader)
+                        .raftRemoveServer(
+                                RaftRemoveServerRequest.newBuilder().setId(gone).build());
                 return true;
             });
             masters.stop(i);
@@ -142,8 +167,10 @@ class GrowingMasterIT {
         server.join(masters.address(last));
         assertAssigns(masters, last);
         assertThat(masters.clusterId(last)).isEqualTo(cluster);
-        assertThatThrownBy(() -> masters.grpc(last).raftRemoveServer(
-                RaftRemoveServerRequest.newBuilder().setId(masters.address(last).http()).build()))
+        assertThatThrownBy(() -> masters.grpc(last)
+                        .raftRemoveServer(RaftRemoveServerRequest.newBuilder()
+                                .setId(masters.address(last).http())
+                                .build()))
                 .hasMessageContaining("is the only member");
         server.close();
     }
@@ -151,26 +178,37 @@ class GrowingMasterIT {
     private void assertAssigns(ThreeMasters masters, int index) throws Exception {
         FileId id = Await.value("master " + index + " assigns", ThreeMasters.LIMIT, () -> {
             try {
-                return Optional.of(FileId.parse(masters.grpc(index).assign(AssignRequest.newBuilder().setCount(1).build()).getFid()));
+                return Optional.of(FileId.parse(masters.grpc(index)
+                        .assign(AssignRequest.newBuilder().setCount(1).build())
+                        .getFid()));
             } catch (StatusRuntimeException notYet) {
                 return Optional.<FileId>empty();
             }
         });
-        List<Long> keys = ids.stream().map(known -> FileId.parse(known).key().bits()).toList();
+        List<Long> keys =
+                ids.stream().map(known -> FileId.parse(known).key().bits()).toList();
         assertThat(keys).doesNotContain(id.key().bits());
         ids.add(id.toString());
     }
 
     private static RaftAddServerRequest add(ThreeMasters masters, int index) {
-        return RaftAddServerRequest.newBuilder().setId(masters.address(index).http()).build();
+        return RaftAddServerRequest.newBuilder()
+                .setId(masters.address(index).http())
+                .build();
     }
 
     private static boolean isMember(ThreeMasters masters, int index, String master) {
-        return masters.grpc(index).raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()).getClusterServersList()
-                .stream().anyMatch(member -> member.getId().startsWith(master));
+        return masters
+                .grpc(index)
+                .raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance())
+                .getClusterServersList()
+                .stream()
+                .anyMatch(member -> member.getId().startsWith(master));
     }
 
     private static int members(ThreeMasters masters, int index) {
-        return masters.grpc(index).raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()).getClusterServersCount();
+        return masters.grpc(index)
+                .raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance())
+                .getClusterServersCount();
     }
 }

@@ -30,14 +30,25 @@ class GuardedMasterIT {
         try (MasterHarness harness = new MasterHarness(new MemoryDisk(), config -> config)) {
             harness.connected("a", "r1", 10);
             harness.master.updateSecurity(security("", 10, "", 60, "10.0.0.0/8"));
-            for (String path : List.of("/dir/assign", "/dir/lookup?volumeId=1", "/dir/status", "/vol/grow?count=1", "/vol/status",
-                    "/vol/vacuum", "/col/delete?collection=x", "/collection/info?collection=x", "/submit")) {
+            for (String path : List.of(
+                    "/dir/assign",
+                    "/dir/lookup?volumeId=1",
+                    "/dir/status",
+                    "/vol/grow?count=1",
+                    "/vol/status",
+                    "/vol/vacuum",
+                    "/col/delete?collection=x",
+                    "/collection/info?collection=x",
+                    "/submit")) {
                 HttpResponse<String> denied = harness.get(path);
                 assertThat(denied.statusCode()).as(path).isEqualTo(401);
                 assertThat(denied.body()).as(path).isEmpty();
-                assertThat(harness.postForm(path, "count=1").statusCode()).as(path).isEqualTo(401);
+                assertThat(harness.postForm(path, "count=1").statusCode())
+                        .as(path)
+                        .isEqualTo(401);
             }
-            for (String path : List.of("/", "/ui/index.html", "/healthz", "/readyz", "/cluster/status", "/cluster/healthz")) {
+            for (String path :
+                    List.of("/", "/ui/index.html", "/healthz", "/readyz", "/cluster/status", "/cluster/healthz")) {
                 assertThat(harness.get(path).statusCode()).as(path).isEqualTo(200);
             }
             assertThat(harness.get("/1,01637037d6").statusCode()).isEqualTo(404);
@@ -58,22 +69,37 @@ class GuardedMasterIT {
     void deniesCrossSiteChanges() throws Exception {
         try (MasterHarness harness = new MasterHarness(new MemoryDisk(), config -> config)) {
             harness.connected("a", "r1", 10);
-            for (String path : List.of("/dir/assign", "/vol/grow?count=1", "/vol/vacuum", "/col/delete?collection=x", "/submit")) {
+            for (String path :
+                    List.of("/dir/assign", "/vol/grow?count=1", "/vol/vacuum", "/col/delete?collection=x", "/submit")) {
                 for (String[] foreign : new String[][] {
-                        {"Sec-Fetch-Site", "cross-site"}, {"Origin", "http://evil.example"}, {"User-Agent", "Mozilla/5.0 (X11; Linux)"}}) {
-                    HttpResponse<String> denied = harness.send(HttpRequest.newBuilder(harness.uri(path)).header(foreign[0], foreign[1]));
-                    assertThat(denied.statusCode()).as("%s with %s", path, foreign[1]).isEqualTo(403);
+                    {"Sec-Fetch-Site", "cross-site"},
+                    {"Origin", "http://evil.example"},
+                    {"User-Agent", "Mozilla/5.0 (X11; Linux)"}
+                }) {
+                    HttpResponse<String> denied = harness.send(
+                            HttpRequest.newBuilder(harness.uri(path)).header(foreign[0], foreign[1]));
+                    assertThat(denied.statusCode())
+                            .as("%s with %s", path, foreign[1])
+                            .isEqualTo(403);
                 }
                 HttpResponse<String> posted = harness.send(HttpRequest.newBuilder(harness.uri(path))
-                        .header("Sec-Fetch-Site", "cross-site").POST(BodyPublishers.noBody()));
+                        .header("Sec-Fetch-Site", "cross-site")
+                        .POST(BodyPublishers.noBody()));
                 assertThat(posted.statusCode()).as(path).isEqualTo(403);
             }
             for (String site : List.of("none", "same-origin")) {
-                assertThat(harness.send(HttpRequest.newBuilder(harness.uri("/dir/assign")).header("User-Agent", "Mozilla/5.0")
-                        .header("Sec-Fetch-Site", site)).statusCode()).as(site).isEqualTo(200);
+                assertThat(harness.send(HttpRequest.newBuilder(harness.uri("/dir/assign"))
+                                        .header("User-Agent", "Mozilla/5.0")
+                                        .header("Sec-Fetch-Site", site))
+                                .statusCode())
+                        .as(site)
+                        .isEqualTo(200);
             }
-            assertThat(harness.send(HttpRequest.newBuilder(harness.uri("/dir/status")).header("Sec-Fetch-Site", "cross-site")).statusCode())
-                    .as("reads are allowed").isEqualTo(200);
+            assertThat(harness.send(HttpRequest.newBuilder(harness.uri("/dir/status"))
+                                    .header("Sec-Fetch-Site", "cross-site"))
+                            .statusCode())
+                    .as("reads are allowed")
+                    .isEqualTo(200);
         }
     }
 
@@ -82,15 +108,21 @@ class GuardedMasterIT {
         SecuritySettings security = security("write key", 10, "read key", 60);
         try (MasterHarness harness = new MasterHarness(new MemoryDisk(), config -> config.withSecurity(security))) {
             harness.connected("a", "r1", 10);
-            String fid = harness.grpc().assign(AssignRequest.getDefaultInstance()).getFid();
+            String fid =
+                    harness.grpc().assign(AssignRequest.getDefaultInstance()).getFid();
             String lookup = "/dir/lookup?fileId=" + fid;
-            Await.until("the volume is found", TIMEOUT, () -> harness.get(lookup).statusCode() == 200);
+            Await.until(
+                    "the volume is found", TIMEOUT, () -> harness.get(lookup).statusCode() == 200);
             String writes = token(harness.get(lookup));
             for (String form : List.of("", "_1", ".jpg", "_1.jpg")) {
                 String expected = "{\"fid\":\"" + fid + "\",\"count\":" + (form.startsWith("_1") ? 2 : 1) + ",\"exp\":";
                 assertThat(claims(token(harness.get(lookup + form)))).as(form).startsWith(expected);
-                String overGrpc = harness.grpc().lookupVolume(LookupVolumeRequest.newBuilder().addVolumeOrFileIds(fid + form).build())
-                        .getVolumeIdLocations(0).getAuth();
+                String overGrpc = harness.grpc()
+                        .lookupVolume(LookupVolumeRequest.newBuilder()
+                                .addVolumeOrFileIds(fid + form)
+                                .build())
+                        .getVolumeIdLocations(0)
+                        .getAuth();
                 assertThat(claims(overGrpc)).as(form).startsWith(expected);
             }
             String reads = token(harness.get(lookup + "&read=yes"));
@@ -110,7 +142,8 @@ class GuardedMasterIT {
     void enablesAndUpdatesWhiteListAndKeysAtRuntime() throws Exception {
         try (MasterHarness harness = new MasterHarness(new MemoryDisk(), config -> config)) {
             harness.connected("a", "r1", 10);
-            assertThat(harness.get("/dir/assign").headers().firstValue("Authorization")).isEmpty();
+            assertThat(harness.get("/dir/assign").headers().firstValue("Authorization"))
+                    .isEmpty();
 
             harness.master.updateSecurity(security("key", 10, "", 0, "127.0.0.1", "::1"));
             assertThat(claims(token(harness.get("/dir/assign")))).contains("\"exp\":");
@@ -124,7 +157,8 @@ class GuardedMasterIT {
             assertThat(harness.get("/dir/assign").statusCode()).as("unchanged").isEqualTo(401);
 
             harness.master.updateSecurity(SecuritySettings.OPEN);
-            assertThat(harness.get("/dir/assign").headers().firstValue("Authorization")).isEmpty();
+            assertThat(harness.get("/dir/assign").headers().firstValue("Authorization"))
+                    .isEmpty();
         }
     }
 
@@ -143,8 +177,11 @@ class GuardedMasterIT {
         return token.split("\\.")[2];
     }
 
-    private static SecuritySettings security(String writeKey, int writeSeconds, String readKey, int readSeconds, String... whiteList) {
+    private static SecuritySettings security(
+            String writeKey, int writeSeconds, String readKey, int readSeconds, String... whiteList) {
         return new SecuritySettings(
-                new TokenSettings(writeKey, writeSeconds, readKey, readSeconds), TokenSettings.NONE, List.of(whiteList));
+                new TokenSettings(writeKey, writeSeconds, readKey, readSeconds),
+                TokenSettings.NONE,
+                List.of(whiteList));
     }
 }

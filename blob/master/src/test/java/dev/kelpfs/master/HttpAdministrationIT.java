@@ -37,8 +37,12 @@ class HttpAdministrationIT {
     @Test
     void rejectsIneffectiveParameters() throws Exception {
         harness.connected("a", "r1", 100);
-        for (String wrong : List.of("/dir/assign?TTL=1d", "/dir/assign?data_center=a", "/dir/assign?ttl=1d&ttl=2d",
-                "/vol/grow?count=1&Replication=001", "/vol/vacuum?garbagethreshold=0.1")) {
+        for (String wrong : List.of(
+                "/dir/assign?TTL=1d",
+                "/dir/assign?data_center=a",
+                "/dir/assign?ttl=1d&ttl=2d",
+                "/vol/grow?count=1&Replication=001",
+                "/vol/vacuum?garbagethreshold=0.1")) {
             HttpResponse<String> rejected = harness.get(wrong);
             assertThat(rejected.statusCode()).as(wrong).isEqualTo(406);
             assertThat(rejected.body()).as(wrong).containsAnyOf("use ", "specify it once");
@@ -68,7 +72,8 @@ class HttpAdministrationIT {
         // The volume disappears from lookups immediately, before the change is committed: clients must not wait for a
         // connected server.
         assertThat(harness.get("/dir/lookup?volumeId=" + volume).body()).contains("volume id " + volume + " not found");
-        assertThat(harness.get("/collection/info?collection=pictures").statusCode()).isEqualTo(400);
+        assertThat(harness.get("/collection/info?collection=pictures").statusCode())
+                .isEqualTo(400);
     }
 
     @Test
@@ -84,7 +89,11 @@ class HttpAdministrationIT {
     @Test
     void vacuumReturnsTopology() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 20);
-        server.addVolume(VolumeInformationMessage.newBuilder().setId(1).setVersion(3).setSize(1000).setDeletedByteCount(250)
+        server.addVolume(VolumeInformationMessage.newBuilder()
+                .setId(1)
+                .setVersion(3)
+                .setSize(1000)
+                .setDeletedByteCount(250)
                 .setDeleteCount(1));
         server.join(harness.address());
         assertThat(harness.get("/vol/vacuum").body()).startsWith("{\"Topology\":");
@@ -101,16 +110,27 @@ class HttpAdministrationIT {
     @Test
     void offlineVolumeIsNotReportedAsUnknown() throws Exception {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 20);
-        server.addVolume(VolumeInformationMessage.newBuilder().setId(3).setVersion(3).setCollection("pics"));
+        server.addVolume(
+                VolumeInformationMessage.newBuilder().setId(3).setVersion(3).setCollection("pics"));
         server.connect(harness.address());
-        Await.until("the volume is found", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=3").statusCode() == 200);
-        assertThat(harness.get("/dir/lookup?volumeId=3&collection=other").statusCode()).isEqualTo(404);
-        Await.until("the volume is in the registry", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"writables\":[3]"));
+        Await.until(
+                "the volume is found",
+                TIMEOUT,
+                () -> harness.get("/dir/lookup?volumeId=3").statusCode() == 200);
+        assertThat(harness.get("/dir/lookup?volumeId=3&collection=other").statusCode())
+                .isEqualTo(404);
+        Await.until(
+                "the volume is in the registry",
+                TIMEOUT,
+                () -> harness.get("/dir/status").body().contains("\"writables\":[3]"));
 
         server.disconnect();
         // After seeing volumes that this cluster did not create, the master expects more for a while.
         harness.skip(Duration.ofSeconds(16));
-        Await.until("the server is disconnected", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=3").statusCode() != 200);
+        Await.until(
+                "the server is disconnected",
+                TIMEOUT,
+                () -> harness.get("/dir/lookup?volumeId=3").statusCode() != 200);
         HttpResponse<String> offline = harness.get("/dir/lookup?volumeId=3");
         assertThat(offline.statusCode()).isEqualTo(503);
         assertThat(offline.headers().firstValue("Retry-After")).hasValue("1");
@@ -119,31 +139,53 @@ class HttpAdministrationIT {
         assertThat(harness.get("/dir/lookup?volumeId=4").statusCode()).isEqualTo(404);
 
         // SeaweedFS clients treat "not found" as "deleted". An invalid id gets a separate entry in the same list.
-        List<VolumeIdLocation> entries = harness.grpc().lookupVolume(LookupVolumeRequest.newBuilder()
-                .addVolumeOrFileIds("3,01637037d6").addVolumeOrFileIds("4").build()).getVolumeIdLocationsList();
+        List<VolumeIdLocation> entries = harness.grpc()
+                .lookupVolume(LookupVolumeRequest.newBuilder()
+                        .addVolumeOrFileIds("3,01637037d6")
+                        .addVolumeOrFileIds("4")
+                        .build())
+                .getVolumeIdLocationsList();
         assertThat(entries).extracting(VolumeIdLocation::getVolumeOrFileId).containsExactly("3", "4");
-        assertThat(entries.get(0).getError()).contains("volume id 3 is only on", "disconnected servers").doesNotContain("not found");
+        assertThat(entries.get(0).getError())
+                .contains("volume id 3 is only on", "disconnected servers")
+                .doesNotContain("not found");
         assertThat(entries.get(1).getError()).isEqualTo("volume id 4 not found");
     }
 
     @Test
     void ecLookupListsOneLocationPerShard() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
-        server.send(Heartbeat.newBuilder().addEcShards(VolumeEcShardInformationMessage.newBuilder()
-                .setId(7).setCollection("old").setEcIndexBits(0b101)));
-        Await.until("the shards are found", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=7").statusCode() == 200);
-        String location = "{\"url\":\"" + server.url() + "\",\"publicUrl\":\"" + server.url() + "\",\"dataCenter\":\"dc1\",\"grpcPort\":"
-                + server.full().getGrpcPort() + "}";
+        server.send(Heartbeat.newBuilder()
+                .addEcShards(VolumeEcShardInformationMessage.newBuilder()
+                        .setId(7)
+                        .setCollection("old")
+                        .setEcIndexBits(0b101)));
+        Await.until(
+                "the shards are found",
+                TIMEOUT,
+                () -> harness.get("/dir/lookup?volumeId=7").statusCode() == 200);
+        String location = "{\"url\":\"" + server.url() + "\",\"publicUrl\":\"" + server.url()
+                + "\",\"dataCenter\":\"dc1\",\"grpcPort\":" + server.full().getGrpcPort() + "}";
         assertThat(harness.get("/dir/lookup?volumeId=7").body())
                 .isEqualTo("{\"volumeOrFileId\":\"7\",\"locations\":[" + location + "," + location + "]}");
-        assertThat(harness.get("/dir/lookup?volumeId=7&collection=old").statusCode()).isEqualTo(200);
-        assertThat(harness.get("/dir/lookup?volumeId=7&collection=new").statusCode()).isEqualTo(404);
+        assertThat(harness.get("/dir/lookup?volumeId=7&collection=old").statusCode())
+                .isEqualTo(200);
+        assertThat(harness.get("/dir/lookup?volumeId=7&collection=new").statusCode())
+                .isEqualTo(404);
         assertThat(harness.get("/7,01637037d6").statusCode()).isEqualTo(308);
-        server.send(Heartbeat.newBuilder().addDeletedEcShards(VolumeEcShardInformationMessage.newBuilder()
-                .setId(7).setCollection("old").setEcIndexBits(0b001)));
-        Await.until("one shard is removed", TIMEOUT, () -> !harness.get("/dir/lookup?volumeId=7").body().contains(location + ","));
+        server.send(Heartbeat.newBuilder()
+                .addDeletedEcShards(VolumeEcShardInformationMessage.newBuilder()
+                        .setId(7)
+                        .setCollection("old")
+                        .setEcIndexBits(0b001)));
+        Await.until(
+                "one shard is removed",
+                TIMEOUT,
+                () -> !harness.get("/dir/lookup?volumeId=7").body().contains(location + ","));
         server.disconnect();
-        Await.until("the volume is unavailable, not deleted", TIMEOUT,
+        Await.until(
+                "the volume is unavailable, not deleted",
+                TIMEOUT,
                 () -> harness.get("/dir/lookup?volumeId=7").statusCode() == 503);
     }
 
@@ -153,10 +195,12 @@ class HttpAdministrationIT {
         String form = "--x\r\nContent-Disposition: form-data; name=\"count\"\r\n\r\n3\r\n"
                 + "--x\r\nContent-Disposition: form-data; name=\"replication\"\r\n\r\n000\r\n--x--\r\n";
         HttpResponse<String> response = harness.send(HttpRequest.newBuilder(harness.uri("/dir/assign?replication=abc"))
-                .header("Content-Type", "multipart/form-data; boundary=x").POST(BodyPublishers.ofString(form)));
+                .header("Content-Type", "multipart/form-data; boundary=x")
+                .POST(BodyPublishers.ofString(form)));
         assertThat(response.body()).endsWith("\"count\":3}");
         HttpResponse<String> torn = harness.send(HttpRequest.newBuilder(harness.uri("/dir/assign"))
-                .header("Content-Type", "multipart/form-data; boundary=x").POST(BodyPublishers.ofString("--x\r\nContent")));
+                .header("Content-Type", "multipart/form-data; boundary=x")
+                .POST(BodyPublishers.ofString("--x\r\nContent")));
         assertThat(torn.statusCode()).isEqualTo(400);
         assertThat(torn.body()).contains("malformed form");
     }
@@ -166,7 +210,8 @@ class HttpAdministrationIT {
         harness.connected("a", "r1", 100);
         assertRejected("/dir/assign?preallocate=-1", "preallocate must not be negative");
         assertRejected("/dir/assign?preallocate=x", "parameter preallocate must be a number, got \\\"x\\\"");
-        assertRejected("/dir/assign?memoryMapMaxSizeMb=4294967296", "memoryMapMaxSizeMb must be between 0 and 4294967295");
+        assertRejected(
+                "/dir/assign?memoryMapMaxSizeMb=4294967296", "memoryMapMaxSizeMb must be between 0 and 4294967295");
         assertRejected("/dir/assign?replication=00x", "unexpected replication type: 00x");
         assertRejected("/dir/assign?replication=0000", "unexpected replication type: 0000");
         assertRejected("/dir/assign?ttl=-3m", "ttl");
@@ -188,7 +233,8 @@ class HttpAdministrationIT {
                 .isEqualTo("{\"error\":\"volume id healthz not found: Unknown volume id healthz\"}");
         assertThat(harness.get("/submit").statusCode()).isEqualTo(405);
         assertThat(harness.get("/submit").body()).isEqualTo("{\"error\":\"Only submit via POST!\"}");
-        assertThat(harness.get("/favicon.ico").headers().firstValue("Content-Type")).contains("image/svg+xml");
+        assertThat(harness.get("/favicon.ico").headers().firstValue("Content-Type"))
+                .contains("image/svg+xml");
     }
 
     @Test
@@ -196,8 +242,9 @@ class HttpAdministrationIT {
         for (String target : List.of("/dir/lookup", "/dir/lookup?fileId=3/01637037d6")) {
             HttpResponse<String> response = harness.get(target);
             assertThat(response.statusCode()).isEqualTo(404);
-            assertThat(response.body()).isEqualTo(
-                    "{\"error\":\"Unknown volume id ; specify volumeId=3 or fileId=3,01637037d6, including" + " the comma\"}");
+            assertThat(response.body())
+                    .isEqualTo("{\"error\":\"Unknown volume id ; specify volumeId=3 or fileId=3,01637037d6, including"
+                            + " the comma\"}");
         }
     }
 
@@ -211,15 +258,21 @@ class HttpAdministrationIT {
         assertThat(harness.get("/dir/lookup?volumeId=" + cutTo1).body())
                 .isEqualTo("{\"volumeOrFileId\":\"" + cutTo1 + "\",\"error\":\"Unknown volume id " + cutTo1 + "\"}");
         assertThat(harness.get("/" + cutTo1 + ",01637037d6").statusCode()).isEqualTo(404);
-        assertThat(harness.grpc().lookupVolume(LookupVolumeRequest.newBuilder().addVolumeOrFileIds(cutTo1).build())
-                .getVolumeIdLocations(0).getError()).isEqualTo("Unknown volume id " + cutTo1);
+        assertThat(harness.grpc()
+                        .lookupVolume(LookupVolumeRequest.newBuilder()
+                                .addVolumeOrFileIds(cutTo1)
+                                .build())
+                        .getVolumeIdLocations(0)
+                        .getError())
+                .isEqualTo("Unknown volume id " + cutTo1);
     }
 
     @Test
     void formContentTypeIsCaseInsensitive() throws Exception {
         harness.connected("a", "r1", 100);
         HttpResponse<String> response = harness.send(HttpRequest.newBuilder(harness.uri("/dir/assign"))
-                .header("Content-Type", "Application/X-WWW-Form-Urlencoded").POST(BodyPublishers.ofString("replication=abc")));
+                .header("Content-Type", "Application/X-WWW-Form-Urlencoded")
+                .POST(BodyPublishers.ofString("replication=abc")));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(406);
     }
 

@@ -30,10 +30,18 @@ class MajorityBootstrapIT {
             masters.start(0, 0);
             masters.start(1, 0);
             for (int i = 0; i < 2; i++) {
-                awaitStatus(masters, i, "missing [" + masters.address(2).http() + "]. A majority is up, 2 of 3",
+                awaitStatus(
+                        masters,
+                        i,
+                        "missing [" + masters.address(2).http() + "]. A majority is up, 2 of 3",
                         "restart one of the running masters with -raftBootstrap");
             }
-            await(masters, 0, "/dir/assign", "-raftBootstrap", masters.address(2).http());
+            await(
+                    masters,
+                    0,
+                    "/dir/assign",
+                    "-raftBootstrap",
+                    masters.address(2).http());
             assertThat(masters.stateOf(0, 0).resolve("endorsement")).doesNotExist();
 
             masters.stop(1);
@@ -45,7 +53,8 @@ class MajorityBootstrapIT {
             assertThat(cluster).isNotEmpty();
 
             masters.start(2, 0);
-            Await.until("the third master is a member", ThreeMasters.LIMIT, () -> members(masters, masters.leader()) == 3);
+            Await.until(
+                    "the third master is a member", ThreeMasters.LIMIT, () -> members(masters, masters.leader()) == 3);
 
             // Restart with the option still set.
             masters.stop(1);
@@ -53,8 +62,11 @@ class MajorityBootstrapIT {
             masters.start(1, 0);
             for (int i = 0; i < 3; i++) {
                 int index = i;
-                Await.until("the master is ready", ThreeMasters.LIMIT, () -> masters.get(index, "/readyz").statusCode() == 200
-                        && !masters.get(index, "/cluster/status").body().contains("WaitsFor"));
+                Await.until(
+                        "the master is ready",
+                        ThreeMasters.LIMIT,
+                        () -> masters.get(index, "/readyz").statusCode() == 200
+                                && !masters.get(index, "/cluster/status").body().contains("WaitsFor"));
                 assertThat(masters.clusterId(i)).isEqualTo(cluster);
                 assertThat(masters.stateOf(i, 0).resolve("endorsement")).doesNotExist();
             }
@@ -67,7 +79,10 @@ class MajorityBootstrapIT {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
             masters.setBootstrap(1, true);
             masters.start(1, 0);
-            awaitStatus(masters, 1, "with -raftBootstrap, a new cluster is created once a majority of -peers (2 of 3) responds");
+            awaitStatus(
+                    masters,
+                    1,
+                    "with -raftBootstrap, a new cluster is created once a majority of -peers (2 of 3) responds");
             // Simulate a founder that receives an endorsement and never responds again.
             Introduction founder = introduction(masters, 0, new UUID(1, 1));
             assertThat(introduce(masters, 1, founder).getEndorsement()).isEqualTo(founder.getEndorsement());
@@ -77,13 +92,18 @@ class MajorityBootstrapIT {
             masters.stop(1);
             Path endorsement = masters.stateOf(1, 0).resolve("endorsement");
             byte[] persisted = Files.readAllBytes(endorsement);
-            assertThatThrownBy(() -> masters.start(1, 0, new int[0])).isInstanceOf(IOException.class)
+            assertThatThrownBy(() -> masters.start(1, 0, new int[0]))
+                    .isInstanceOf(IOException.class)
                     .hasMessageContaining("has endorsed " + masters.address(0).http());
             masters.start(1, 0);
             masters.setBootstrap(2, true);
             masters.start(2, 0);
             for (int i = 1; i < 3; i++) {
-                awaitStatus(masters, i, "remove m" + masters.address(1).httpPort() + "/kelp/endorsement", masters.address(0).http());
+                awaitStatus(
+                        masters,
+                        i,
+                        "remove m" + masters.address(1).httpPort() + "/kelp/endorsement",
+                        masters.address(0).http());
             }
             assertThat(introduce(masters, 1, rival).getEndorsement()).isEqualTo(founder.getEndorsement());
             assertThat(Files.readAllBytes(endorsement)).isEqualTo(persisted);
@@ -102,8 +122,13 @@ class MajorityBootstrapIT {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
             masters.setBootstrap(1, true);
             masters.start(1, 0);
-            WatchLeaderRequest watchRequest = WatchLeaderRequest.newBuilder().setClusterId("the-old-one").build();
-            assertThat(MastersGrpc.newBlockingStub(masters.channel(1)).watchLeader(watchRequest).next().getClusterId()).isEmpty();
+            WatchLeaderRequest watchRequest =
+                    WatchLeaderRequest.newBuilder().setClusterId("the-old-one").build();
+            assertThat(MastersGrpc.newBlockingStub(masters.channel(1))
+                            .watchLeader(watchRequest)
+                            .next()
+                            .getClusterId())
+                    .isEmpty();
             masters.start(0, 0);
             awaitStatus(masters, 1, "A majority is up, 2 of 3");
             awaitStatus(masters, 1, "a volume server belongs to cluster the-old-one");
@@ -115,11 +140,22 @@ class MajorityBootstrapIT {
     }
 
     private static Introduction introduction(ThreeMasters masters, int index, UUID group) {
-        RaftMember self = RaftMember.newBuilder().setAddress(masters.address(index).withBothPorts()).setIncarnation("gone").build();
+        RaftMember self = RaftMember.newBuilder()
+                .setAddress(masters.address(index).withBothPorts())
+                .setIncarnation("gone")
+                .build();
         List<String> peers = List.of(
-                masters.address(0).withBothPorts(), masters.address(1).withBothPorts(), masters.address(2).withBothPorts());
-        return Introduction.newBuilder().setSelf(self).addAllPeers(peers).setEndorsement(
-                FoundingEndorsement.newBuilder().setVersion(1).setFounder(self).setGroupId(group.toString())).build();
+                masters.address(0).withBothPorts(),
+                masters.address(1).withBothPorts(),
+                masters.address(2).withBothPorts());
+        return Introduction.newBuilder()
+                .setSelf(self)
+                .addAllPeers(peers)
+                .setEndorsement(FoundingEndorsement.newBuilder()
+                        .setVersion(1)
+                        .setFounder(self)
+                        .setGroupId(group.toString()))
+                .build();
     }
 
     private static Introduction introduce(ThreeMasters masters, int index, Introduction founder) {
@@ -131,7 +167,8 @@ class MajorityBootstrapIT {
     }
 
     /** Waits until a single response contains all texts, because a slow master may briefly be listed as missing. */
-    private static void await(ThreeMasters masters, int index, String target, String... texts) throws InterruptedException {
+    private static void await(ThreeMasters masters, int index, String target, String... texts)
+            throws InterruptedException {
         Await.until("master " + index + " reports: " + String.join(", ", texts), ThreeMasters.LIMIT, () -> {
             String body = masters.get(index, target).body();
             return Stream.of(texts).allMatch(body::contains);
@@ -139,6 +176,8 @@ class MajorityBootstrapIT {
     }
 
     private static int members(ThreeMasters masters, int index) {
-        return masters.grpc(index).raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()).getClusterServersCount();
+        return masters.grpc(index)
+                .raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance())
+                .getClusterServersCount();
     }
 }

@@ -12,20 +12,20 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.kelp.FailedWrite;
-import dev.kelpfs.wire.kelp.MastersGrpc.MastersBlockingStub;
 import dev.kelpfs.wire.kelp.MastersGrpc;
+import dev.kelpfs.wire.kelp.MastersGrpc.MastersBlockingStub;
 import dev.kelpfs.wire.master.DiskInfo;
-import dev.kelpfs.wire.master.SeaweedGrpc.SeaweedBlockingStub;
 import dev.kelpfs.wire.master.SeaweedGrpc;
+import dev.kelpfs.wire.master.SeaweedGrpc.SeaweedBlockingStub;
 import dev.kelpfs.wire.master.VolumeListRequest;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -67,8 +67,17 @@ final class MasterHarness implements AutoCloseable {
         MasterConfig config = MasterConfig.defaults("127.0.0.1", Path.of("/mdir"))
                 .withListeners(Listeners.anywhere("127.0.0.1"))
                 .withVolumes(1024, false);
-        return MasterServer.start(settings.apply(config), new ServerEnvironment(
-                InstantSource.system(), ticker, new SecureRandom(), disk, http, rpc, new PrometheusRegistry(), _ -> { }));
+        return MasterServer.start(
+                settings.apply(config),
+                new ServerEnvironment(
+                        InstantSource.system(),
+                        ticker,
+                        new SecureRandom(),
+                        disk,
+                        http,
+                        rpc,
+                        new PrometheusRegistry(),
+                        _ -> {}));
     }
 
     /** Stops the master and starts a new one with the same state. */
@@ -121,19 +130,33 @@ final class MasterHarness implements AutoCloseable {
      * servers create it.
      */
     void awaitReplicas(long expected) throws Exception {
-        Await.until("the master knows " + expected + " replicas", Duration.ofSeconds(60), () -> grpc()
-                .volumeList(VolumeListRequest.getDefaultInstance()).getTopologyInfo().getDiskInfosMap().values().stream()
-                .mapToLong(DiskInfo::getVolumeCount).sum() == expected);
+        Await.until(
+                "the master knows " + expected + " replicas",
+                Duration.ofSeconds(60),
+                () -> grpc()
+                                .volumeList(VolumeListRequest.getDefaultInstance())
+                                .getTopologyInfo()
+                                .getDiskInfosMap()
+                                .values()
+                                .stream()
+                                .mapToLong(DiskInfo::getVolumeCount)
+                                .sum()
+                        == expected);
     }
 
     HttpResponse<String> get(String target) throws IOException, InterruptedException {
-        return client.send(HttpRequest.newBuilder(uri(target)).timeout(Await.MAX_TIMEOUT).build(), BodyHandlers.ofString());
+        return client.send(
+                HttpRequest.newBuilder(uri(target)).timeout(Await.MAX_TIMEOUT).build(), BodyHandlers.ofString());
     }
 
     HttpResponse<String> postForm(String target, String form) throws IOException, InterruptedException {
-        return client.send(HttpRequest.newBuilder(uri(target)).timeout(Await.MAX_TIMEOUT)
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(BodyPublishers.ofString(form)).build(), BodyHandlers.ofString());
+        return client.send(
+                HttpRequest.newBuilder(uri(target))
+                        .timeout(Await.MAX_TIMEOUT)
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(BodyPublishers.ofString(form))
+                        .build(),
+                BodyHandlers.ofString());
     }
 
     HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {

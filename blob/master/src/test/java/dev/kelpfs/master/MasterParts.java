@@ -47,8 +47,16 @@ public final class MasterParts {
      * @param handOver transfers leadership to another master
      */
     public record World(
-            StateLog log, ServerAddress address, List<ServerAddress> members, String clusterId, InstantSource clock, Ticker ticker,
-            RandomGenerator random, RpcChannels channels, ExecutorService threads, Runnable handOver) {}
+            StateLog log,
+            ServerAddress address,
+            List<ServerAddress> members,
+            String clusterId,
+            InstantSource clock,
+            Ticker ticker,
+            RandomGenerator random,
+            RpcChannels channels,
+            ExecutorService threads,
+            Runnable handOver) {}
 
     /**
      * Creates the components. Must be called on a thread of the simulated process, because new threads inherit its
@@ -57,15 +65,27 @@ public final class MasterParts {
     public MasterParts(World world) {
         this.world = world;
         MasterConfig config = MasterConfig.defaults(world.address.host(), Path.of("/master"))
-                .withVolumes(VOLUME_SIZE_LIMIT_MIB, false).withGrowth(GROWTH);
+                .withVolumes(VOLUME_SIZE_LIMIT_MIB, false)
+                .withGrowth(GROWTH);
         RandomGenerator random = new SynchronizedRandom(world.random);
-        this.router = new MasterEndpoints(new LeaderTerm.Shared(
-                config, world.clock, world.ticker, world.log, world::members, () -> "", random, new StripedRandom(random, 1),
-                world.channels, new UploadForwarder(world.threads, random, PeerHttpSettings.PLAIN),
-                new MasterMetrics(new PrometheusRegistry(), world.clock.instant()),
-                world.threads, new AccessControl(SecuritySettings.OPEN, world.clock),
-                PeerHttpSettings.PLAIN),
-                new SimulatedQuorum(world), world.address);
+        this.router = new MasterEndpoints(
+                new LeaderTerm.Shared(
+                        config,
+                        world.clock,
+                        world.ticker,
+                        world.log,
+                        world::members,
+                        () -> "",
+                        random,
+                        new StripedRandom(random, 1),
+                        world.channels,
+                        new UploadForwarder(world.threads, random, PeerHttpSettings.PLAIN),
+                        new MasterMetrics(new PrometheusRegistry(), world.clock.instant()),
+                        world.threads,
+                        new AccessControl(SecuritySettings.OPEN, world.clock),
+                        PeerHttpSettings.PLAIN),
+                new SimulatedQuorum(world),
+                world.address);
     }
 
     /** Starts tracking leadership, and takes over when elected. */
@@ -128,7 +148,9 @@ public final class MasterParts {
 
         @Override
         public Introduction handleIntroduction(Introduction other) {
-            return Introduction.newBuilder().setClusterId(world.log.read(MasterState::clusterId)).build();
+            return Introduction.newBuilder()
+                    .setClusterId(world.log.read(MasterState::clusterId))
+                    .build();
         }
 
         @Override

@@ -52,8 +52,9 @@ class MasterServerIT {
         FakeVolumeServer server = harness.connected("a", "r1", 100);
         HttpResponse<String> response = result.get(60, TimeUnit.SECONDS);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        assertThat(response.body()).matches(
-                "\\{\"fid\":\"\\d+,[0-9a-f]{10,}\",\"url\":\"" + server.url() + "\",\"publicUrl\":\"" + server.url() + "\",\"count\":1}");
+        assertThat(response.body())
+                .matches("\\{\"fid\":\"\\d+,[0-9a-f]{10,}\",\"url\":\"" + server.url() + "\",\"publicUrl\":\""
+                        + server.url() + "\",\"count\":1}");
         assertThat(response.headers().firstValue("Content-Type")).contains("application/json");
         assertThat(response.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
         assertThat(response.headers().firstValue("x-amz-request-id")).isPresent();
@@ -62,12 +63,14 @@ class MasterServerIT {
     @Test
     void replicatedAssignWaitsForSecondServer() throws Exception {
         harness.connected("a", "r1", 100);
-        CompletableFuture<AssignResponse> result = CompletableFuture.supplyAsync(
-                () -> harness.grpc().assign(AssignRequest.newBuilder().setReplication("001").build()));
+        CompletableFuture<AssignResponse> result = CompletableFuture.supplyAsync(() -> harness.grpc()
+                .assign(AssignRequest.newBuilder().setReplication("001").build()));
         harness.connected("b", "r1", 100);
         AssignResponse response = result.get(60, TimeUnit.SECONDS);
         assertThat(response.getReplicasCount()).isEqualTo(1);
-        assertThat(Set.of(response.getLocation().getUrl(), response.getReplicas(0).getUrl())).hasSize(2);
+        assertThat(Set.of(
+                        response.getLocation().getUrl(), response.getReplicas(0).getUrl()))
+                .hasSize(2);
     }
 
     @Test
@@ -77,7 +80,9 @@ class MasterServerIT {
         harness.awaitReplicas(7);
         assign("?collection=pictures");
         harness.awaitReplicas(8);
-        assertThat(harness.get("/dir/status").body()).contains("\"Max\":32,\"Free\":24").contains("\"VolumeIds\":\" 1-8\"");
+        assertThat(harness.get("/dir/status").body())
+                .contains("\"Max\":32,\"Free\":24")
+                .contains("\"VolumeIds\":\" 1-8\"");
     }
 
     @Test
@@ -91,7 +96,8 @@ class MasterServerIT {
                     work.add(CompletableFuture.supplyAsync(() -> manyKeys(50), clients));
                 }
                 for (CompletableFuture<List<Long>> one : work) {
-                    for (long key : one.get(60, TimeUnit.SECONDS)) assertThat(keys.add(key)).as("key %s", key).isTrue();
+                    for (long key : one.get(60, TimeUnit.SECONDS))
+                        assertThat(keys.add(key)).as("key %s", key).isTrue();
                 }
             }
             harness.awaitReplicas(7);
@@ -104,8 +110,12 @@ class MasterServerIT {
     @Test
     void doesNotReassignReservedKeys() {
         connect("a");
-        FileId first = FileId.parse(harness.grpc().assign(AssignRequest.newBuilder().setCount(100).build()).getFid());
-        FileId second = FileId.parse(harness.grpc().assign(AssignRequest.newBuilder().setCount(1).build()).getFid());
+        FileId first = FileId.parse(harness.grpc()
+                .assign(AssignRequest.newBuilder().setCount(100).build())
+                .getFid());
+        FileId second = FileId.parse(harness.grpc()
+                .assign(AssignRequest.newBuilder().setCount(1).build())
+                .getFid());
         assertThat(second.key().bits()).isGreaterThanOrEqualTo(first.key().bits() + 100);
     }
 
@@ -115,8 +125,15 @@ class MasterServerIT {
         server.connect(harness.address());
         server.send(server.full().setMaxFileKey(5_000_000));
         server.awaitResponse();
-        Await.until("new keys exceed the reported key", TIMEOUT, () ->
-                FileId.parse(harness.grpc().assign(AssignRequest.getDefaultInstance()).getFid()).key().bits() > 5_000_000L + (1L << 32));
+        Await.until(
+                "new keys exceed the reported key",
+                TIMEOUT,
+                () -> FileId.parse(harness.grpc()
+                                        .assign(AssignRequest.getDefaultInstance())
+                                        .getFid())
+                                .key()
+                                .bits()
+                        > 5_000_000L + (1L << 32));
     }
 
     @Test
@@ -151,7 +168,10 @@ class MasterServerIT {
         harness.restart();
         assertThat(harness.get("/dir/lookup?volumeId=999").statusCode()).isEqualTo(503);
         server.join(harness.address());
-        Await.until("the volume is reported as not found", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=999").statusCode() == 404);
+        Await.until(
+                "the volume is reported as not found",
+                TIMEOUT,
+                () -> harness.get("/dir/lookup?volumeId=999").statusCode() == 404);
     }
 
     @Test
@@ -161,18 +181,27 @@ class MasterServerIT {
         harness.awaitReplicas(7);
         assertThat(harness.get("/dir/lookup?volumeId=1").body())
                 .isEqualTo("{\"volumeOrFileId\":\"1\",\"locations\":[{\"url\":\""
-                + server.url() + "\",\"publicUrl\":\"" + server.url() + "\",\"dataCenter\":\"dc1\",\"grpcPort\":"
-                + server.full().getGrpcPort() + "}]}");
+                        + server.url() + "\",\"publicUrl\":\"" + server.url()
+                        + "\",\"dataCenter\":\"dc1\",\"grpcPort\":"
+                        + server.full().getGrpcPort() + "}]}");
         server.disconnect();
-        Await.until("the volume is unavailable", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=1").statusCode() == 503);
+        Await.until(
+                "the volume is unavailable",
+                TIMEOUT,
+                () -> harness.get("/dir/lookup?volumeId=1").statusCode() == 503);
         assertThat(harness.get("/dir/lookup?volumeId=1").body())
                 .startsWith("{\"volumeOrFileId\":\"1\",\"error\":\"volume id 1 is only on disconnected servers (")
                 .endsWith("); start one of them\"}");
-        LookupVolumeRequest byGrpc = LookupVolumeRequest.newBuilder().addVolumeOrFileIds("1").build();
+        LookupVolumeRequest byGrpc =
+                LookupVolumeRequest.newBuilder().addVolumeOrFileIds("1").build();
         assertThat(harness.grpc().lookupVolume(byGrpc).getVolumeIdLocations(0).getError())
-                .startsWith("volume id 1 is only on disconnected servers (").endsWith("); start one of them");
+                .startsWith("volume id 1 is only on disconnected servers (")
+                .endsWith("); start one of them");
         server.connect(harness.address());
-        Await.until("the volume is available again", TIMEOUT, () -> harness.get("/dir/lookup?volumeId=1").statusCode() == 200);
+        Await.until(
+                "the volume is available again",
+                TIMEOUT,
+                () -> harness.get("/dir/lookup?volumeId=1").statusCode() == 200);
         assertThat(assign("").statusCode()).isEqualTo(200);
     }
 
@@ -181,7 +210,8 @@ class MasterServerIT {
         FakeVolumeServer good = harness.connected("good", "r1", 100);
         FakeVolumeServer bad = harness.connected("bad", "r1", 100);
         bad.rejectsVolumes = true;
-        assertThatThrownBy(() -> harness.grpc().assign(AssignRequest.newBuilder().setReplication("001").build()))
+        assertThatThrownBy(() -> harness.grpc()
+                        .assign(AssignRequest.newBuilder().setReplication("001").build()))
                 .isInstanceOfSatisfying(StatusRuntimeException.class, failed -> {
                     assertThat(failed.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
                     assertThat(failed.getStatus().getDescription()).contains("disk of bad is full");
@@ -197,23 +227,37 @@ class MasterServerIT {
         assertThat(assign("?replication=abc").statusCode()).isEqualTo(406);
         assertThat(assign("?ttl=3x").statusCode()).isEqualTo(406);
         assertThat(assign("?count=18446744073709551615").statusCode()).isEqualTo(406);
-        for (String hostile : List.of("..", ".", "a%2Fb", "..%5Cb", "a%00b", "a%0Ab", "%E4%BD%A0".repeat(67), "x".repeat(60_000))) {
+        for (String hostile :
+                List.of("..", ".", "a%2Fb", "..%5Cb", "a%00b", "a%0Ab", "%E4%BD%A0".repeat(67), "x".repeat(60_000))) {
             HttpResponse<String> rejected = assign("?collection=" + hostile);
             assertThat(rejected.statusCode()).as(hostile).isEqualTo(406);
-            assertThat(rejected.body()).as(hostile).startsWith("{\"error\":\"").contains("collection name").hasSizeLessThan(300);
+            assertThat(rejected.body())
+                    .as(hostile)
+                    .startsWith("{\"error\":\"")
+                    .contains("collection name")
+                    .hasSizeLessThan(300);
         }
-        assertThatThrownBy(() -> harness.grpc().assign(AssignRequest.newBuilder().setCollection("x".repeat(1 << 20)).build()))
-                .hasMessageContaining("collection name exceeds").message().hasSizeLessThan(300);
+        assertThatThrownBy(() -> harness.grpc()
+                        .assign(AssignRequest.newBuilder()
+                                .setCollection("x".repeat(1 << 20))
+                                .build()))
+                .hasMessageContaining("collection name exceeds")
+                .message()
+                .hasSizeLessThan(300);
         assertThat(assign("?count=abc").statusCode()).isEqualTo(406);
-        assertThatThrownBy(() -> harness.grpc().assign(AssignRequest.newBuilder().setTtl("x").build()))
-                .isInstanceOfSatisfying(StatusRuntimeException.class,
+        assertThatThrownBy(() -> harness.grpc()
+                        .assign(AssignRequest.newBuilder().setTtl("x").build()))
+                .isInstanceOfSatisfying(
+                        StatusRuntimeException.class,
                         failed -> assertThat(failed.getStatus().getCode()).isEqualTo(Status.Code.UNKNOWN));
     }
 
     @Test
     void formOverridesQueryAndPrettyIndents() throws Exception {
         harness.connected("a", "r1", 100);
-        assertThat(harness.postForm("/dir/assign?replication=abc", "replication=000&count=2").body()).endsWith("\"count\":2}");
+        assertThat(harness.postForm("/dir/assign?replication=abc", "replication=000&count=2")
+                        .body())
+                .endsWith("\"count\":2}");
         assertThat(harness.get("/dir/lookup?volumeId=99&pretty=y").body())
                 .isEqualTo("{\n  \"volumeOrFileId\": \"99\",\n  \"error\": \"volume id 99 not found\"\n}");
     }
@@ -221,18 +265,22 @@ class MasterServerIT {
     @Test
     void statusIsReportedAndUnknownPathsGet404() throws Exception {
         assertThat(harness.get("/dir/status").body())
-                .startsWith("{\"Topology\":{\"Max\":0,\"Free\":0,\"DataCenters\":null,\"Layouts\":null},\"TopologyId\":\"");
-        assertThat(harness.get("/vol/status").body()).endsWith("\"Volumes\":{\"Max\":0,\"Free\":0,\"DataCenters\":{}}}");
+                .startsWith(
+                        "{\"Topology\":{\"Max\":0,\"Free\":0,\"DataCenters\":null,\"Layouts\":null},\"TopologyId\":\"");
+        assertThat(harness.get("/vol/status").body())
+                .endsWith("\"Volumes\":{\"Max\":0,\"Free\":0,\"DataCenters\":{}}}");
         assertThat(harness.get("/cluster/status").body())
-                .matches("\\{\"IsLeader\":true,\"Leader\":\"" + harness.address().withBothPorts()
-                        + "\",\"Term\":[0-9]+,\"LeadsForSeconds\":[0-9]+}");
-        assertThat(harness.get("/cluster/status").headers().firstValue("x-amz-request-id")).isEmpty();
+                .matches("\\{\"IsLeader\":true,\"Leader\":\""
+                        + harness.address().withBothPorts() + "\",\"Term\":[0-9]+,\"LeadsForSeconds\":[0-9]+}");
+        assertThat(harness.get("/cluster/status").headers().firstValue("x-amz-request-id"))
+                .isEmpty();
         assertThat(harness.get("/healthz").statusCode()).isEqualTo(200);
         assertThat(harness.get("/readyz").statusCode()).isEqualTo(200);
         assertThat(harness.get("/").body()).contains("Kelp master");
         assertThat(harness.get("/no/such").statusCode()).isEqualTo(404);
         assertThat(harness.get("/no/such").body().strip()).isEqualTo("404 page not found");
-        assertThat(harness.get("/metrics").body()).isEqualTo("{\"error\":\"volume id metrics not found: Unknown volume id metrics\"}");
+        assertThat(harness.get("/metrics").body())
+                .isEqualTo("{\"error\":\"volume id metrics not found: Unknown volume id metrics\"}");
     }
 
     @Test
@@ -241,7 +289,10 @@ class MasterServerIT {
         assign("");
         assertThat(harness.get("/").body()).contains(server.url()).doesNotContain("Offline volume servers");
         server.disconnect();
-        Await.until("the server is listed as offline", Duration.ofSeconds(60), () -> harness.get("/").body().contains("Offline volume servers"));
+        Await.until(
+                "the server is listed as offline",
+                Duration.ofSeconds(60),
+                () -> harness.get("/").body().contains("Offline volume servers"));
         assertThat(harness.get("/").body()).containsPattern("<td>" + server.url() + "</td><td>[1-9]");
     }
 
@@ -263,13 +314,15 @@ class MasterServerIT {
         harness.awaitReplicas(7);
         HttpResponse<String> result = harness.get("/1,01637037d6.jpg?width=10");
         assertThat(result.statusCode()).isEqualTo(308);
-        assertThat(result.headers().firstValue("Location")).contains("http://" + server.url() + "/1,01637037d6.jpg?width=10");
+        assertThat(result.headers().firstValue("Location"))
+                .contains("http://" + server.url() + "/1,01637037d6.jpg?width=10");
     }
 
     @Test
     void smallServerFitsEveryCollection() throws Exception {
         harness.connected("a", "r1", 8);
-        for (String query : List.of("", "?collection=news&ttl=1d", "?collection=notes", "?collection=pictures", "?ttl=3m")) {
+        for (String query :
+                List.of("", "?collection=news&ttl=1d", "?collection=notes", "?collection=pictures", "?ttl=3m")) {
             HttpResponse<String> result = harness.get("/dir/assign" + query);
             assertThat(result.statusCode()).as("%s: %s", query, result.body()).isEqualTo(200);
         }
@@ -288,19 +341,33 @@ class MasterServerIT {
     @Test
     void growthOverGrpcIsLimitedByFreeSlots() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 5);
-        harness.grpc().volumeGrow(VolumeGrowRequest.newBuilder().setCollection("c").setWritableVolumeCount(3).build());
+        harness.grpc()
+                .volumeGrow(VolumeGrowRequest.newBuilder()
+                        .setCollection("c")
+                        .setWritableVolumeCount(3)
+                        .build());
         assertThat(server.volumes).hasSize(3);
-        assertThatThrownBy(() -> harness.grpc().volumeGrow(VolumeGrowRequest.newBuilder().setWritableVolumeCount(9).build()))
+        assertThatThrownBy(() -> harness.grpc()
+                        .volumeGrow(VolumeGrowRequest.newBuilder()
+                                .setWritableVolumeCount(9)
+                                .build()))
                 .hasMessageContaining("free slot");
-        assertThatThrownBy(() -> harness.grpc().volumeGrow(VolumeGrowRequest.newBuilder().setReplication("abc").build()))
+        assertThatThrownBy(() -> harness.grpc()
+                        .volumeGrow(VolumeGrowRequest.newBuilder()
+                                .setReplication("abc")
+                                .build()))
                 .hasMessageContaining("unexpected replication type: abc");
-        assertThatThrownBy(() -> harness.grpc().volumeGrow(VolumeGrowRequest.newBuilder().setReplication("010").build()))
+        assertThatThrownBy(() -> harness.grpc()
+                        .volumeGrow(VolumeGrowRequest.newBuilder()
+                                .setReplication("010")
+                                .build()))
                 .hasMessageContaining("replication 010 needs 2 racks in one data center, 1 is known");
     }
 
     @Test
     void configurationIncludesSettingsAndLeader() {
-        GetMasterConfigurationResponse known = harness.grpc().getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance());
+        GetMasterConfigurationResponse known =
+                harness.grpc().getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance());
         assertThat(known.getVolumeSizeLimitMB()).isEqualTo(1024);
         assertThat(known.getDefaultReplication()).isEqualTo("000");
         assertThat(known.getVolumePreallocate()).isFalse();
@@ -311,9 +378,14 @@ class MasterServerIT {
     void grpcLookupPreservesOrder() {
         connect("a");
         String fid = harness.grpc().assign(AssignRequest.getDefaultInstance()).getFid();
-        var result = harness.grpc().lookupVolume(
-                LookupVolumeRequest.newBuilder().addVolumeOrFileIds(fid).addVolumeOrFileIds("999").addVolumeOrFileIds("x").build());
-        assertThat(result.getVolumeIdLocations(0).getVolumeOrFileId()).isEqualTo(FileId.parse(fid).volume().toString());
+        var result = harness.grpc()
+                .lookupVolume(LookupVolumeRequest.newBuilder()
+                        .addVolumeOrFileIds(fid)
+                        .addVolumeOrFileIds("999")
+                        .addVolumeOrFileIds("x")
+                        .build());
+        assertThat(result.getVolumeIdLocations(0).getVolumeOrFileId())
+                .isEqualTo(FileId.parse(fid).volume().toString());
         assertThat(result.getVolumeIdLocations(0).getLocationsCount()).isEqualTo(1);
         assertThat(result.getVolumeIdLocations(1).getError()).isEqualTo("volume id 999 not found");
         assertThat(result.getVolumeIdLocations(2).getError()).isEqualTo("Unknown volume id x");
@@ -324,10 +396,13 @@ class MasterServerIT {
         harness.connected("a", "r1", 100);
         assign("");
         harness.awaitReplicas(7);
-        var tree = harness.grpc().volumeList(VolumeListRequest.newBuilder().setVolumeId(3).build()).getTopologyInfo();
+        var tree = harness.grpc()
+                .volumeList(VolumeListRequest.newBuilder().setVolumeId(3).build())
+                .getTopologyInfo();
         assertThat(tree.getDiskInfosOrThrow("").getVolumeCount()).isEqualTo(7);
         assertThat(tree.getDiskInfosOrThrow("").getFreeVolumeCount()).isEqualTo(93);
-        var disk = tree.getDataCenterInfos(0).getRackInfos(0).getDataNodeInfos(0).getDiskInfosOrThrow("");
+        var disk =
+                tree.getDataCenterInfos(0).getRackInfos(0).getDataNodeInfos(0).getDiskInfosOrThrow("");
         assertThat(disk.getVolumeInfosList()).hasSize(1);
         assertThat(disk.getVolumeInfos(0).getId()).isEqualTo(3);
     }
@@ -335,7 +410,11 @@ class MasterServerIT {
     private List<Long> manyKeys(int count) {
         List<Long> keys = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            keys.add(FileId.parse(harness.grpc().assign(AssignRequest.getDefaultInstance()).getFid()).key().bits());
+            keys.add(FileId.parse(harness.grpc()
+                            .assign(AssignRequest.getDefaultInstance())
+                            .getFid())
+                    .key()
+                    .bits());
         }
         return keys;
     }

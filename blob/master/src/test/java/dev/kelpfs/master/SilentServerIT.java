@@ -29,7 +29,10 @@ class SilentServerIT {
         harness.skip(Duration.ofSeconds(20));
         a.send(a.full());
         // Both servers count as silent until the heartbeat from a arrives.
-        Await.until("only b counts as silent", TIMEOUT, () -> harness.get("/ui/index.html").body().split("<td>silent</td>").length == 2);
+        Await.until(
+                "only b counts as silent",
+                TIMEOUT,
+                () -> harness.get("/ui/index.html").body().split("<td>silent</td>").length == 2);
     }
 
     @AfterEach
@@ -45,7 +48,9 @@ class SilentServerIT {
         assertThat(rejected.body()).containsPattern("volume server b has not sent a heartbeat for [2-5]\\d s");
         assertThat(harness.get("/vol/grow?count=1&replication=001").body())
                 .containsPattern("volume server b has not sent a heartbeat for [2-5]\\d s");
-        assertThat(harness.get("/dir/assign").statusCode()).as("requests that do not need it succeed").isEqualTo(200);
+        assertThat(harness.get("/dir/assign").statusCode())
+                .as("requests that do not need it succeed")
+                .isEqualTo(200);
         assertThat(b.volumes).isEmpty();
     }
 
@@ -53,7 +58,10 @@ class SilentServerIT {
     void resumesWritesAfterNextHeartbeat() throws Exception {
         assertThat(harness.get("/dir/assign?replication=001").statusCode()).isEqualTo(503);
         b.send(b.full());
-        Await.until("b receives writes", TIMEOUT, () -> harness.get("/dir/assign?replication=001").statusCode() == 200);
+        Await.until(
+                "b receives writes",
+                TIMEOUT,
+                () -> harness.get("/dir/assign?replication=001").statusCode() == 200);
         assertThat(b.volumes).isNotEmpty();
     }
 
@@ -62,7 +70,11 @@ class SilentServerIT {
         // Pass one minute without heartbeats from b, leaving enough time for a's next heartbeat even on a busy machine.
         harness.skip(Duration.ofSeconds(42));
         a.send(a.full());
-        Await.until("b is removed", TIMEOUT, () -> harness.get("/dir/assign?replication=001").statusCode() == 406);
-        assertThat(harness.get("/dir/assign?replication=001").body()).contains("replication 001 needs 2 servers in one rack, 1 is known");
+        Await.until(
+                "b is removed",
+                TIMEOUT,
+                () -> harness.get("/dir/assign?replication=001").statusCode() == 406);
+        assertThat(harness.get("/dir/assign?replication=001").body())
+                .contains("replication 001 needs 2 servers in one rack, 1 is known");
     }
 }

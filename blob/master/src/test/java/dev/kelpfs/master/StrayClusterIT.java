@@ -26,17 +26,27 @@ class StrayClusterIT {
             assertThat(secondCluster).isNotEqualTo(first);
             server.join(masters.address(0));
             assign(masters);
-            assertThatThrownBy(() -> masters.grpc(0).raftAddServer(
-                    RaftAddServerRequest.newBuilder().setId(masters.address(1).http()).build()))
-                    .isInstanceOf(StatusRuntimeException.class).hasMessageContaining(first).hasMessageContaining(secondCluster);
+            assertThatThrownBy(() -> masters.grpc(0)
+                            .raftAddServer(RaftAddServerRequest.newBuilder()
+                                    .setId(masters.address(1).http())
+                                    .build()))
+                    .isInstanceOf(StatusRuntimeException.class)
+                    .hasMessageContaining(first)
+                    .hasMessageContaining(secondCluster);
 
             // With the first cluster in its -peers, it requests to join, but neither cluster changes.
             masters.stop(1);
             masters.start(1, 0, 0, 1);
-            Await.until("the stray master leads its own cluster", ThreeMasters.LIMIT,
+            Await.until(
+                    "the stray master leads its own cluster",
+                    ThreeMasters.LIMIT,
                     () -> masters.get(1, "/cluster/status").body().contains("\"IsLeader\":true"));
-            Await.until("the stray master's status reports the other cluster", ThreeMasters.LIMIT,
-                    () -> masters.get(1, "/cluster/status").body().contains(masters.address(0).http() + " (cluster " + first + ")"));
+            Await.until(
+                    "the stray master's status reports the other cluster",
+                    ThreeMasters.LIMIT,
+                    () -> masters.get(1, "/cluster/status")
+                            .body()
+                            .contains(masters.address(0).http() + " (cluster " + first + ")"));
             assertThat(masters.clusterId(1)).isEqualTo(secondCluster);
             assertThat(masters.clusterId(0)).isEqualTo(first);
             assign(masters);
@@ -46,6 +56,9 @@ class StrayClusterIT {
     }
 
     private static void assign(ThreeMasters masters) {
-        assertThat(masters.grpc(0).assign(AssignRequest.newBuilder().setCount(1).build()).getFid()).isNotEmpty();
+        assertThat(masters.grpc(0)
+                        .assign(AssignRequest.newBuilder().setCount(1).build())
+                        .getFid())
+                .isNotEmpty();
     }
 }

@@ -50,15 +50,20 @@ class StreamsIT {
         FakeVolumeServer server = harness.server("a", "dc1", "r1", 10);
         server.connect(harness.address());
         HeartbeatResponse response = server.responses.poll(60, TimeUnit.SECONDS);
-        assertThat(response).isEqualTo(HeartbeatResponse.newBuilder()
-                .setVolumeSizeLimit(1024L << 20).setVolumeDigestSupported(true).build());
+        assertThat(response)
+                .isEqualTo(HeartbeatResponse.newBuilder()
+                        .setVolumeSizeLimit(1024L << 20)
+                        .setVolumeDigestSupported(true)
+                        .build());
     }
 
     @Test
     void digestMismatchRequestsFullListAndResendsSettings() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 10);
-        server.send(Heartbeat.newBuilder().addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
-                .addLocationUuids("directory of a").setVolumeDigest(1));
+        server.send(Heartbeat.newBuilder()
+                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
+                .addLocationUuids("directory of a")
+                .setVolumeDigest(1));
         HeartbeatResponse response = server.responses.poll(60, TimeUnit.SECONDS);
         assertThat(response.getResendFullVolumeList()).isTrue();
         assertThat(response.getVolumeSizeLimit()).isEqualTo(1024L << 20);
@@ -72,9 +77,16 @@ class StreamsIT {
         duplicate.responses.clear();
         FakeVolumeServer second = harness.server("second", "dc1", "r1", 10);
         second.join(harness.address());
-        StreamObserver<Heartbeat> stream = harness.asyncGrpc().sendHeartbeat(new Recorder<>(second.responses, second.ends));
-        stream.onNext(second.full().setId("third").setPort(7).clearLocationUuids().addLocationUuids("directory of a").build());
-        assertThat(second.responses.poll(60, TimeUnit.SECONDS).getDuplicatedUuidsList()).containsExactly("directory of a");
+        StreamObserver<Heartbeat> stream =
+                harness.asyncGrpc().sendHeartbeat(new Recorder<>(second.responses, second.ends));
+        stream.onNext(second.full()
+                .setId("third")
+                .setPort(7)
+                .clearLocationUuids()
+                .addLocationUuids("directory of a")
+                .build());
+        assertThat(second.responses.poll(60, TimeUnit.SECONDS).getDuplicatedUuidsList())
+                .containsExactly("directory of a");
         assertThat(second.ends.poll(60, TimeUnit.SECONDS).getCode()).isEqualTo(Status.Code.ALREADY_EXISTS);
     }
 
@@ -103,7 +115,8 @@ class StreamsIT {
         }
         first.disconnect();
         VolumeLocation gone = seen.poll(60, TimeUnit.SECONDS).getVolumeLocation();
-        while (gone.getDeletedVidsCount() == 0) gone = seen.poll(60, TimeUnit.SECONDS).getVolumeLocation();
+        while (gone.getDeletedVidsCount() == 0)
+            gone = seen.poll(60, TimeUnit.SECONDS).getVolumeLocation();
         assertThat(gone.getDeletedVidsCount()).isEqualTo(7);
         stream.onCompleted();
     }
@@ -113,28 +126,37 @@ class StreamsIT {
         harness.connected("v1", "r1", 10);
         BlockingQueue<KeepConnectedResponse> kelpClient = new LinkedBlockingQueue<>();
         BlockingQueue<KeepConnectedResponse> seaweedClient = new LinkedBlockingQueue<>();
-        harness.asyncGrpc().withInterceptors(KelpPeerHeader.announced())
+        harness.asyncGrpc()
+                .withInterceptors(KelpPeerHeader.announced())
                 .keepConnected(new Recorder<>(kelpClient, new LinkedBlockingQueue<>()))
-                .onNext(KeepConnectedRequest.newBuilder().setClientType("client").build());
+                .onNext(KeepConnectedRequest.newBuilder()
+                        .setClientType("client")
+                        .build());
         follow("client", "", seaweedClient);
-        assertThat(kelpClient.poll(60, TimeUnit.SECONDS).getVolumeLocation().getUrl()).isNotEmpty();
+        assertThat(kelpClient.poll(60, TimeUnit.SECONDS).getVolumeLocation().getUrl())
+                .isNotEmpty();
         assertThat(kelpClient.poll(60, TimeUnit.SECONDS)).isEqualTo(KeepConnectedResponse.getDefaultInstance());
-        assertThat(seaweedClient.poll(60, TimeUnit.SECONDS).getVolumeLocation().getUrl()).isNotEmpty();
+        assertThat(seaweedClient.poll(60, TimeUnit.SECONDS).getVolumeLocation().getUrl())
+                .isNotEmpty();
         follow("filer", "f1:8888", new LinkedBlockingQueue<>());
-        assertThat(seaweedClient.poll(60, TimeUnit.SECONDS).hasClusterNodeUpdate()).as("the next message is an update").isTrue();
+        assertThat(seaweedClient.poll(60, TimeUnit.SECONDS).hasClusterNodeUpdate())
+                .as("the next message is an update")
+                .isTrue();
     }
 
     @Test
     void filersAreAnnouncedToAllAndListed() throws Exception {
         BlockingQueue<KeepConnectedResponse> seen = new LinkedBlockingQueue<>();
         follow("client", "me", seen);
-        assertThat(seen.poll(60, TimeUnit.SECONDS).getVolumeLocation().getLeader()).isNotEmpty();
+        assertThat(seen.poll(60, TimeUnit.SECONDS).getVolumeLocation().getLeader())
+                .isNotEmpty();
         StreamObserver<KeepConnectedRequest> filer = follow("filer", "10.0.0.9:8888", new LinkedBlockingQueue<>());
         var added = seen.poll(60, TimeUnit.SECONDS).getClusterNodeUpdate();
         assertThat(added.getAddress()).isEqualTo("10.0.0.9:8888");
         assertThat(added.getIsAdd()).isTrue();
         filer.onCompleted();
-        assertThat(seen.poll(60, TimeUnit.SECONDS).getClusterNodeUpdate().getIsAdd()).isFalse();
+        assertThat(seen.poll(60, TimeUnit.SECONDS).getClusterNodeUpdate().getIsAdd())
+                .isFalse();
     }
 
     @Test
@@ -169,17 +191,29 @@ class StreamsIT {
             follow("broker", "", seen);
             assertThat(seen.poll(60, TimeUnit.SECONDS)).isNotNull();
         }
-        Await.until("all members are registered", Duration.ofSeconds(60), () -> members("filer", 0).size() == 5 && members("broker", 0).size() == 2);
+        Await.until(
+                "all members are registered",
+                Duration.ofSeconds(60),
+                () -> members("filer", 0).size() == 5 && members("broker", 0).size() == 2);
         assertThat(members("filer", 3)).hasSize(3).doesNotHaveDuplicates();
         assertThat(members("filer", 9)).hasSize(5);
     }
 
     private List<String> members(String type, int limit) {
-        return harness.grpc().listClusterNodes(ListClusterNodesRequest.newBuilder().setClientType(type).setLimit(limit).build())
-                .getClusterNodesList().stream().map(ListClusterNodesResponse.ClusterNode::getAddress).toList();
+        return harness
+                .grpc()
+                .listClusterNodes(ListClusterNodesRequest.newBuilder()
+                        .setClientType(type)
+                        .setLimit(limit)
+                        .build())
+                .getClusterNodesList()
+                .stream()
+                .map(ListClusterNodesResponse.ClusterNode::getAddress)
+                .toList();
     }
 
-    private static LockRingUpdate nextRingUpdate(BlockingQueue<KeepConnectedResponse> seen) throws InterruptedException {
+    private static LockRingUpdate nextRingUpdate(BlockingQueue<KeepConnectedResponse> seen)
+            throws InterruptedException {
         while (true) {
             KeepConnectedResponse message = seen.poll(60, TimeUnit.SECONDS);
             assertThat(message).as("a lock ring update arrives").isNotNull();
@@ -193,8 +227,10 @@ class StreamsIT {
         BlockingQueue<AssignResponse> seen = new LinkedBlockingQueue<>();
         BlockingQueue<Status> ends = new LinkedBlockingQueue<>();
         StreamObserver<AssignRequest> stream = harness.asyncGrpc().streamAssign(new Recorder<>(seen, ends));
-        for (int i = 1; i <= 20; i++) stream.onNext(AssignRequest.newBuilder().setCount(i).build());
-        for (int i = 1; i <= 20; i++) assertThat(seen.poll(60, TimeUnit.SECONDS).getCount()).isEqualTo(i);
+        for (int i = 1; i <= 20; i++)
+            stream.onNext(AssignRequest.newBuilder().setCount(i).build());
+        for (int i = 1; i <= 20; i++)
+            assertThat(seen.poll(60, TimeUnit.SECONDS).getCount()).isEqualTo(i);
         stream.onNext(AssignRequest.newBuilder().setReplication("xyz").build());
         assertThat(ends.poll(60, TimeUnit.SECONDS).getCode()).isEqualTo(Status.Code.UNKNOWN);
     }
@@ -227,7 +263,8 @@ class StreamsIT {
         StreamObserver<AssignRequest> stream = harness.asyncGrpc().streamAssign(stalledObserver);
         int requests = 2000;
         long before = newKey();
-        for (int i = 0; i < requests; i++) stream.onNext(AssignRequest.newBuilder().setCount(1).build());
+        for (int i = 0; i < requests; i++)
+            stream.onNext(AssignRequest.newBuilder().setCount(1).build());
         AtomicLong last = new AtomicLong(before);
         Await.until("key allocation stalls", Duration.ofSeconds(60), () -> {
             Thread.sleep(300);
@@ -237,18 +274,27 @@ class StreamsIT {
         assertThat(last.get() - before).isLessThan(requests);
 
         call.get().request(requests);
-        for (int i = 0; i < requests; i++) assertThat(seen.poll(60, TimeUnit.SECONDS)).isNotNull();
+        for (int i = 0; i < requests; i++)
+            assertThat(seen.poll(60, TimeUnit.SECONDS)).isNotNull();
         stream.onCompleted();
     }
 
     private long newKey() {
-        return FileId.parse(harness.grpc().assign(AssignRequest.getDefaultInstance()).getFid()).key().bits();
+        return FileId.parse(harness.grpc()
+                        .assign(AssignRequest.getDefaultInstance())
+                        .getFid())
+                .key()
+                .bits();
     }
 
-    private StreamObserver<KeepConnectedRequest> follow(String type, String address, BlockingQueue<KeepConnectedResponse> seen) {
+    private StreamObserver<KeepConnectedRequest> follow(
+            String type, String address, BlockingQueue<KeepConnectedResponse> seen) {
         StreamObserver<KeepConnectedRequest> stream =
                 harness.asyncGrpc().keepConnected(new Recorder<>(seen, new LinkedBlockingQueue<>()));
-        stream.onNext(KeepConnectedRequest.newBuilder().setClientType(type).setClientAddress(address).build());
+        stream.onNext(KeepConnectedRequest.newBuilder()
+                .setClientType(type)
+                .setClientAddress(address)
+                .build());
         return stream;
     }
 }

@@ -47,7 +47,9 @@ class SubmitIT {
 
     @Test
     void forwardsFormToVolumeServer() throws Exception {
-        HttpResponse<String> submitted = submit("/submit?ts=1700000000", "Multipart/Form-Data; boundary=x",
+        HttpResponse<String> submitted = submit(
+                "/submit?ts=1700000000",
+                "Multipart/Form-Data; boundary=x",
                 "--x\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\nignored\r\n"
                         + "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"dir/h\u00e9llo \\\"1\\\".txt\"\r\n"
                         + "Content-Type: text/x-poem\r\n\r\nh\u00e4llo\r\n--x--\r\n");
@@ -55,28 +57,43 @@ class SubmitIT {
         Stored file = stored();
         String fid = file.target.substring(1, file.target.indexOf('?'));
         assertThat(file.target).endsWith("?ts=1700000000");
-        assertThat(submitted.body()).isEqualTo("{\"fileName\":\"h\u00e9llo \\\"1\\\".txt\",\"fid\":\"" + fid + "\",\"fileUrl\":\"127.0.0.1:"
-                + files.getAddress().getPort() + "/" + fid + "\",\"size\":5,\"eTag\":\"12ab34cd\"}");
-        assertThat(file.body).contains("filename=\"h\u00e9llo \\\"1\\\".txt\"").contains("Content-Type: text/x-poem")
-                .contains("\r\n\r\nh\u00e4llo\r\n--").doesNotContain("ignored");
+        assertThat(submitted.body())
+                .isEqualTo("{\"fileName\":\"h\u00e9llo \\\"1\\\".txt\",\"fid\":\"" + fid + "\",\"fileUrl\":\"127.0.0.1:"
+                        + files.getAddress().getPort() + "/" + fid + "\",\"size\":5,\"eTag\":\"12ab34cd\"}");
+        assertThat(file.body)
+                .contains("filename=\"h\u00e9llo \\\"1\\\".txt\"")
+                .contains("Content-Type: text/x-poem")
+                .contains("\r\n\r\nh\u00e4llo\r\n--")
+                .doesNotContain("ignored");
     }
 
     @Test
     void storesRawBodyAsFile() throws Exception {
         HttpResponse<String> submitted = harness.send(HttpRequest.newBuilder(harness.uri("/submit"))
-                .header("Content-Type", "image/png").header("Content-MD5", "abc").header("Seaweed-Mood", "calm")
+                .header("Content-Type", "image/png")
+                .header("Content-MD5", "abc")
+                .header("Seaweed-Mood", "calm")
                 .POST(BodyPublishers.ofString("hello")));
         assertThat(submitted.body()).startsWith("{\"fileName\":\"submit\",");
         Stored file = stored();
-        assertThat(file.body).contains("filename=\"submit\"").contains("Content-Type: image/png").contains("Content-MD5: abc");
+        assertThat(file.body)
+                .contains("filename=\"submit\"")
+                .contains("Content-Type: image/png")
+                .contains("Content-MD5: abc");
         assertThat(file.pair).isEqualTo("calm");
     }
 
     @Test
     void submitsFirstPartIfNoFileName() throws Exception {
-        submit("/submit", "multipart/form-data; boundary=x", "--x\r\nContent-Disposition: form-data; name=\"a\"\r\n\r\none\r\n"
-                + "--x\r\nContent-Disposition: form-data; name=\"b\"\r\n\r\ntwo\r\n--x--\r\n");
-        assertThat(stored().body).contains("\r\n\r\none\r\n").doesNotContain("two").doesNotContain("filename");
+        submit(
+                "/submit",
+                "multipart/form-data; boundary=x",
+                "--x\r\nContent-Disposition: form-data; name=\"a\"\r\n\r\none\r\n"
+                        + "--x\r\nContent-Disposition: form-data; name=\"b\"\r\n\r\ntwo\r\n--x--\r\n");
+        assertThat(stored().body)
+                .contains("\r\n\r\none\r\n")
+                .doesNotContain("two")
+                .doesNotContain("filename");
     }
 
     /** A file id holds exactly one complete file, so extra files and partial content are rejected. */
@@ -90,17 +107,23 @@ class SubmitIT {
         assertThat(submit("/submit", type, field + file + "--x--\r\n").body()).contains("?ttl=");
         assertThat(submit("/submit?TTL=1d", type, file + "--x--\r\n").body()).contains("use ttl");
         HttpResponse<String> part = harness.send(HttpRequest.newBuilder(harness.uri("/submit"))
-                .header("Content-Type", "a/b").header("Content-Range", "bytes 5-9/10").POST(BodyPublishers.ofString("hello")));
+                .header("Content-Type", "a/b")
+                .header("Content-Range", "bytes 5-9/10")
+                .POST(BodyPublishers.ofString("hello")));
         assertThat(part.body()).contains("Content-Range");
         assertThat(stored).as("complete files").noneMatch(each -> each.body.endsWith("--\r\n"));
     }
 
     @Test
     void rejectsRequestsWithoutFile() throws Exception {
-        assertThat(submit("/submit", "application/X-WWW-Form-Urlencoded", "a=b").body()).contains("cannot contain a file");
+        assertThat(submit("/submit", "application/X-WWW-Form-Urlencoded", "a=b").body())
+                .contains("cannot contain a file");
         assertThat(submit("/submit", "multipart/form-data", "x").statusCode()).isEqualTo(400);
-        assertThat(submit("/submit", "multipart/form-data; boundary=x", "--x--\r\n").body()).contains("has no parts");
-        HttpResponse<String> untyped = harness.send(HttpRequest.newBuilder(harness.uri("/submit")).POST(BodyPublishers.ofString("x")));
+        assertThat(submit("/submit", "multipart/form-data; boundary=x", "--x--\r\n")
+                        .body())
+                .contains("has no parts");
+        HttpResponse<String> untyped =
+                harness.send(HttpRequest.newBuilder(harness.uri("/submit")).POST(BodyPublishers.ofString("x")));
         assertThat(untyped.statusCode()).isEqualTo(400);
         assertThat(untyped.body()).isEqualTo("{\"error\":\"request Content-Type isn't multipart/form-data\"}");
         HttpResponse<String> unreadable = submit("/submit?replication=abc", "text/plain", "x");
@@ -111,7 +134,9 @@ class SubmitIT {
 
     @Test
     void truncatedUploadsAreNotStored() throws Exception {
-        HttpResponse<String> torn = submit("/submit", "multipart/form-data; boundary=x",
+        HttpResponse<String> torn = submit(
+                "/submit",
+                "multipart/form-data; boundary=x",
                 "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a\"\r\n\r\nhalf of it");
         assertThat(torn.statusCode()).as(torn.body()).isEqualTo(400);
         Stored attempt = stored.poll();
@@ -139,13 +164,18 @@ class SubmitIT {
     }
 
     private HttpResponse<String> submit(String target, String type, String body) throws Exception {
-        return harness.send(HttpRequest.newBuilder(harness.uri(target)).header("Content-Type", type).POST(BodyPublishers.ofString(body)));
+        return harness.send(HttpRequest.newBuilder(harness.uri(target))
+                .header("Content-Type", type)
+                .POST(BodyPublishers.ofString(body)));
     }
 
     private void store(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            stored.add(new Stored(exchange.getRequestURI().toString(), exchange.getRequestHeaders().getFirst("Seaweed-Mood"), body));
+            stored.add(new Stored(
+                    exchange.getRequestURI().toString(),
+                    exchange.getRequestHeaders().getFirst("Seaweed-Mood"),
+                    body));
             byte[] bytes = responseBody.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, bytes.length);
             exchange.getResponseBody().write(bytes);

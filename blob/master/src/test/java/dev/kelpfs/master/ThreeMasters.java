@@ -48,6 +48,7 @@ final class ThreeMasters implements AutoCloseable {
     static final Duration LIMIT = Await.MAX_TIMEOUT;
     /** A long election timeout, so that a brief stall on this machine does not trigger an election. */
     static final ElectionTimeout LONG_TIMEOUT = ElectionTimeout.from(Duration.ofSeconds(3));
+
     private static final String HOST = "127.0.0.1";
 
     private final TestDirectory directory;
@@ -97,15 +98,27 @@ final class ThreeMasters implements AutoCloseable {
 
     /** Starts a master on the given disk. */
     void startOn(Disk disk, int index, int generation, int... peers) throws IOException {
-        Listeners listeners = new Listeners(
-                HOST, ports.get(index).http(), ports.get(index).grpc(), HOST, OptionalInt.empty());
+        Listeners listeners =
+                new Listeners(HOST, ports.get(index).http(), ports.get(index).grpc(), HOST, OptionalInt.empty());
         MasterConfig config = MasterConfig.defaults(HOST, directoryOf(index, generation))
                 .withListeners(listeners)
                 .withVolumes(1024, false)
-                .withPeers(new PeerSettings(Arrays.stream(peers).mapToObj(this::address).toList(), election, bootstrap[index]));
+                .withPeers(new PeerSettings(
+                        Arrays.stream(peers).mapToObj(this::address).toList(), election, bootstrap[index]));
         InstantSource clock = () -> InstantSource.system().instant().plusSeconds(clockSkewSeconds.get(index));
-        masters.set(index, MasterServer.start(config, new ServerEnvironment(
-                clock, ticker, new SecureRandom(), disk, http, rpc, new PrometheusRegistry(), _ -> { })));
+        masters.set(
+                index,
+                MasterServer.start(
+                        config,
+                        new ServerEnvironment(
+                                clock,
+                                ticker,
+                                new SecureRandom(),
+                                disk,
+                                http,
+                                rpc,
+                                new PrometheusRegistry(),
+                                _ -> {})));
     }
 
     /** Sets {@code -raftBootstrap} for the next start of a master. */
@@ -125,7 +138,9 @@ final class ThreeMasters implements AutoCloseable {
 
     /** Returns a master's state directory. */
     Path stateOf(int index, int generation) {
-        return directoryOf(index, generation).resolve("m" + ports.get(index).http()).resolve("kelp");
+        return directoryOf(index, generation)
+                .resolve("m" + ports.get(index).http())
+                .resolve("kelp");
     }
 
     void stop(int index) {
@@ -138,7 +153,8 @@ final class ThreeMasters implements AutoCloseable {
     int leader() throws InterruptedException {
         return Await.value("a leader is elected", LIMIT, () -> {
             for (int i = 0; i < masters.size(); i++) {
-                if (masters.get(i) != null && get(i, "/cluster/status").body().contains("\"IsLeader\":true")) return Optional.of(i);
+                if (masters.get(i) != null && get(i, "/cluster/status").body().contains("\"IsLeader\":true"))
+                    return Optional.of(i);
             }
             return Optional.empty();
         });
@@ -163,7 +179,10 @@ final class ThreeMasters implements AutoCloseable {
     /** Reports a failed write as a client would, or as a master that forwards the report. */
     void reportFailedWrite(int index, String url, boolean forwarded) {
         MastersGrpc.newBlockingStub(channels.to(address(index)))
-                .reportFailedWrite(FailedWrite.newBuilder().setServer(url).setForwarded(forwarded).build());
+                .reportFailedWrite(FailedWrite.newBuilder()
+                        .setServer(url)
+                        .setForwarded(forwarded)
+                        .build());
     }
 
     ManagedChannel channel(int index) {
@@ -172,12 +191,13 @@ final class ThreeMasters implements AutoCloseable {
 
     /** Returns the id of the cluster that the master belongs to. */
     String clusterId(int index) {
-        return MastersGrpc.newBlockingStub(channels.to(address(index))).introduce(Introduction.getDefaultInstance()).getClusterId();
+        return MastersGrpc.newBlockingStub(channels.to(address(index)))
+                .introduce(Introduction.getDefaultInstance())
+                .getClusterId();
     }
 
     HttpResponse<String> get(int index, String target) throws IOException, InterruptedException {
-        return client.send(
-                request(index, target).build(), BodyHandlers.ofString());
+        return client.send(request(index, target).build(), BodyHandlers.ofString());
     }
 
     HttpResponse<String> post(int index, String target) throws IOException, InterruptedException {
@@ -185,7 +205,8 @@ final class ThreeMasters implements AutoCloseable {
     }
 
     private HttpRequest.Builder request(int index, String target) {
-        return HttpRequest.newBuilder(URI.create("http://" + address(index).http() + target)).timeout(LIMIT);
+        return HttpRequest.newBuilder(URI.create("http://" + address(index).http() + target))
+                .timeout(LIMIT);
     }
 
     /**
@@ -194,8 +215,9 @@ final class ThreeMasters implements AutoCloseable {
      * @param through the master that receives the command; need not be the leader
      */
     void transferLeadership(int through, int next) throws InterruptedException {
-        RaftLeadershipTransferRequest request =
-                RaftLeadershipTransferRequest.newBuilder().setTargetId(address(next).http()).build();
+        RaftLeadershipTransferRequest request = RaftLeadershipTransferRequest.newBuilder()
+                .setTargetId(address(next).http())
+                .build();
         Await.until("the target is the leader", LIMIT, () -> {
             if (leader() != next) grpc(through).raftLeadershipTransfer(request);
             return leader() == next;

@@ -45,6 +45,7 @@ class ThreeMastersIT {
     private int leader;
     /** One of the two followers. */
     private int follower;
+
     private int otherFollower;
 
     @BeforeAll
@@ -71,8 +72,12 @@ class ThreeMastersIT {
     void loneMasterReportsMissingPeers(TestDirectory directory) throws Exception {
         try (ThreeMasters others = new ThreeMasters(directory)) {
             others.start(2, 0);
-            Await.until("the status lists the first master as missing", ThreeMasters.LIMIT,
-                    () -> others.get(2, "/cluster/status").body().contains(others.address(0).http()));
+            Await.until(
+                    "the status lists the first master as missing",
+                    ThreeMasters.LIMIT,
+                    () -> others.get(2, "/cluster/status")
+                            .body()
+                            .contains(others.address(0).http()));
             assertThat(others.get(2, "/readyz").statusCode()).isEqualTo(503);
         }
     }
@@ -83,23 +88,40 @@ class ThreeMastersIT {
             int index = i;
             String volume = assignOverHttp(i);
             assertThat(masters.get(i, "/dir/lookup?volumeId=" + volume).body()).contains(server.url());
-            Await.until("the leader has reports from all servers", ThreeMasters.LIMIT,
+            Await.until(
+                    "the leader has reports from all servers",
+                    ThreeMasters.LIMIT,
                     () -> masters.get(index, "/dir/lookup?volumeId=4000").statusCode() == 404);
         }
-        String fid = masters.grpc(follower).assign(AssignRequest.newBuilder().setCount(1).build()).getFid();
+        String fid = masters.grpc(follower)
+                .assign(AssignRequest.newBuilder().setCount(1).build())
+                .getFid();
         assertThat(IDS.add(fid)).isTrue();
-        assertThat(masters.grpc(follower).lookupVolume(LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volumeOf(fid)).build())
-                .getVolumeIdLocations(0).getLocations(0).getUrl()).isEqualTo(server.url());
+        assertThat(masters.grpc(follower)
+                        .lookupVolume(LookupVolumeRequest.newBuilder()
+                                .addVolumeOrFileIds(volumeOf(fid))
+                                .build())
+                        .getVolumeIdLocations(0)
+                        .getLocations(0)
+                        .getUrl())
+                .isEqualTo(server.url());
     }
 
     @Test
     void followerReturnsSameErrorsAsLeader() throws Exception {
         assertThat(masters.post(follower, "/cluster/status").statusCode()).isEqualTo(405);
-        assertThat(masters.get(follower, "/favicon.ico").headers().firstValue("Content-Type")).contains("image/svg+xml");
-        for (String odd : List.of("/collection/info?collection=a|b", "/dir/assign?replication=\"{^}",
-                "/vol/vacuum?garbageThreshold=%zz|", "/col/delete?collection=<\u00e4>&x=%")) {
-            assertThat(rawResponse(masters.address(follower), odd)).as(odd).isEqualTo(rawResponse(masters.address(leader), odd))
-                    .startsWith("HTTP/1.1 ").doesNotStartWith("HTTP/1.1 500");
+        assertThat(masters.get(follower, "/favicon.ico").headers().firstValue("Content-Type"))
+                .contains("image/svg+xml");
+        for (String odd : List.of(
+                "/collection/info?collection=a|b",
+                "/dir/assign?replication=\"{^}",
+                "/vol/vacuum?garbageThreshold=%zz|",
+                "/col/delete?collection=<\u00e4>&x=%")) {
+            assertThat(rawResponse(masters.address(follower), odd))
+                    .as(odd)
+                    .isEqualTo(rawResponse(masters.address(leader), odd))
+                    .startsWith("HTTP/1.1 ")
+                    .doesNotStartWith("HTTP/1.1 500");
         }
     }
 
@@ -109,7 +131,8 @@ class ThreeMastersIT {
         masters.transferLeadership(otherFollower, follower);
         // The server has not connected to the new leader yet, but the leader knows it and assigns writes to it.
         assignOverHttp(otherFollower);
-        assertThat(masters.get(follower, "/dir/lookup?volumeId=" + volume).body()).contains(server.url());
+        assertThat(masters.get(follower, "/dir/lookup?volumeId=" + volume).body())
+                .contains(server.url());
     }
 
     @Test
@@ -120,15 +143,21 @@ class ThreeMastersIT {
         masters.stop(gone);
         int next = masters.leader();
         assertThat(next).isNotEqualTo(gone);
-        Await.until("the new leader remembers the filer", ThreeMasters.LIMIT, () -> filers(next).equals(List.of(offline)));
+        Await.until(
+                "the new leader remembers the filer",
+                ThreeMasters.LIMIT,
+                () -> filers(next).equals(List.of(offline)));
         assignOverHttp(next);
         // Reconnect now: a server that is only presumed up is marked down after a while, however slow this machine is.
         masters.connectToLeader(server);
         awaitReportedDown(gone);
 
         masters.start(gone, 1);
-        Await.until("the master is a member again", ThreeMasters.LIMIT, () -> masters.get(gone, "/readyz").statusCode() == 200
-                && !masters.get(gone, "/cluster/status").body().contains("WaitsFor"));
+        Await.until(
+                "the master is a member again",
+                ThreeMasters.LIMIT,
+                () -> masters.get(gone, "/readyz").statusCode() == 200
+                        && !masters.get(gone, "/cluster/status").body().contains("WaitsFor"));
         assertThat(members(gone)).hasSize(3);
         Await.until("all masters have caught up", ThreeMasters.LIMIT, () -> {
             int now = masters.leader();
@@ -144,26 +173,44 @@ class ThreeMastersIT {
     private static RegisteredFiler registerOfflineFiler(int leader) throws InterruptedException {
         StreamObserver<KeepConnectedRequest> filer = SeaweedGrpc.newStub(masters.channel(leader))
                 .keepConnected(new Recorder<>(new LinkedBlockingQueue<>(), new LinkedBlockingQueue<>()));
-        filer.onNext(KeepConnectedRequest.newBuilder().setClientType("filer").setFilerGroup("old").setClientAddress("f:8888").build());
-        Await.until("the filer is registered", ThreeMasters.LIMIT, () -> !filers(leader).isEmpty());
+        filer.onNext(KeepConnectedRequest.newBuilder()
+                .setClientType("filer")
+                .setFilerGroup("old")
+                .setClientAddress("f:8888")
+                .build());
+        Await.until(
+                "the filer is registered",
+                ThreeMasters.LIMIT,
+                () -> !filers(leader).isEmpty());
         filer.onCompleted();
-        Await.until("the filer is marked offline", ThreeMasters.LIMIT, () -> filers(leader).getFirst().getAwaySinceEpochSeconds() > 0);
+        Await.until(
+                "the filer is marked offline",
+                ThreeMasters.LIMIT,
+                () -> filers(leader).getFirst().getAwaySinceEpochSeconds() > 0);
         return filers(leader).getFirst();
     }
 
     private static List<RegisteredFiler> filers(int master) {
-        return MastersGrpc.newBlockingStub(masters.channel(master)).health(HealthRequest.getDefaultInstance()).getFilersList().stream()
-                .map(KnownNames::getFiler).toList();
+        return MastersGrpc.newBlockingStub(masters.channel(master))
+                .health(HealthRequest.getDefaultInstance())
+                .getFilersList()
+                .stream()
+                .map(KnownNames::getFiler)
+                .toList();
     }
 
     private static void awaitReportedDown(int gone) throws InterruptedException {
-        Await.until("the leader's page shows the stopped master", ThreeMasters.LIMIT,
+        Await.until(
+                "the leader's page shows the stopped master",
+                ThreeMasters.LIMIT,
                 () -> masters.get(masters.leader(), "/ui/index.html").body().contains("not responding"));
         Await.until("the leader's status shows the stopped master's lag", ThreeMasters.LIMIT, () -> {
             int now = masters.leader();
             String status = masters.get(now, "/cluster/status").body();
-            return status.contains("{\"Address\":\"" + masters.address(now).http() + "\",\"Leads\":true,\"EntriesBehind\":0}")
-                    && status.matches(".*\\{\"Address\":\"" + masters.address(gone).http() + "\",\"EntriesBehind\":[1-9].*");
+            return status.contains(
+                            "{\"Address\":\"" + masters.address(now).http() + "\",\"Leads\":true,\"EntriesBehind\":0}")
+                    && status.matches(
+                            ".*\\{\"Address\":\"" + masters.address(gone).http() + "\",\"EntriesBehind\":[1-9].*");
         });
     }
 
@@ -198,6 +245,8 @@ class ThreeMastersIT {
     }
 
     private static List<ClusterServers> members(int index) {
-        return masters.grpc(index).raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()).getClusterServersList();
+        return masters.grpc(index)
+                .raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance())
+                .getClusterServersList();
     }
 }

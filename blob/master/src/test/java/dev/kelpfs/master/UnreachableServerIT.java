@@ -58,7 +58,9 @@ class UnreachableServerIT {
         FakeVolumeServer b = harness.connected("b", "r1", 100);
         FakeVolumeServer silent = silent("silent", "r1");
         AssignResponse assigned = assignWithRetry("", "001");
-        assertThat(Set.of(assigned.getLocation().getUrl(), assigned.getReplicas(0).getUrl())).containsExactlyInAnyOrder(a.url(), b.url());
+        assertThat(Set.of(
+                        assigned.getLocation().getUrl(), assigned.getReplicas(0).getUrl()))
+                .containsExactlyInAnyOrder(a.url(), b.url());
         Await.until("all volumes are created", TIMEOUT, () -> a.volumes.size() == 6 && b.volumes.size() == 6);
         assertThat(new TreeSet<>(a.volumes.keySet())).containsExactly(1, 2, 3, 4, 5, 6);
         assertThat(silent.volumes).isEmpty();
@@ -69,7 +71,8 @@ class UnreachableServerIT {
         FakeVolumeServer good = harness.connected("good", "r1", 1000);
         List<FakeVolumeServer> sending = new ArrayList<>(List.of(good));
         for (int i = 0; i < 5; i++) sending.add(silent("silent" + i, "r1"));
-        heartbeatTimer.scheduleWithFixedDelay(() -> sending.forEach(server -> server.send(server.full())), 1, 1, TimeUnit.SECONDS);
+        heartbeatTimer.scheduleWithFixedDelay(
+                () -> sending.forEach(server -> server.send(server.full())), 1, 1, TimeUnit.SECONDS);
         List<Future<AssignResponse>> all = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             String collection = "c" + i;
@@ -79,7 +82,9 @@ class UnreachableServerIT {
             assertThat(one.get(60, TimeUnit.SECONDS).getLocation().getUrl()).isEqualTo(good.url());
         }
         Await.until("every layout has its volume", TIMEOUT, () -> good.volumes.size() == 8);
-        assertThat(new TreeSet<>(good.volumes.keySet()).last()).as("no id was wasted").isEqualTo(8);
+        assertThat(new TreeSet<>(good.volumes.keySet()).last())
+                .as("no id was wasted")
+                .isEqualTo(8);
     }
 
     @Test
@@ -100,7 +105,9 @@ class UnreachableServerIT {
     void growthReportsUnresponsiveServers() throws Exception {
         for (int i = 0; i < 6; i++) silent("silent" + i, "r1");
         assertThat(harness.get("/vol/grow?count=1").body())
-                .contains("is not responding").contains("; and 2 more servers").doesNotContain("free slot");
+                .contains("is not responding")
+                .contains("; and 2 more servers")
+                .doesNotContain("free slot");
     }
 
     @Test
@@ -108,14 +115,21 @@ class UnreachableServerIT {
         FakeVolumeServer server = silent("a", "r1");
         assertThat(harness.get("/dir/assign").statusCode()).isEqualTo(503);
         server.disconnect();
-        Await.until("the server is disconnected", TIMEOUT, () -> harness.get("/dir/status").body().contains("\"DataCenters\":null"));
+        Await.until(
+                "the server is disconnected",
+                TIMEOUT,
+                () -> harness.get("/dir/status").body().contains("\"DataCenters\":null"));
         server.reportGrpcPort(0);
         server.join(harness.address());
         assertThat(assignWithRetry("", "000").getFid()).isNotEmpty();
     }
 
     private AssignResponse assign(String collection, String replication) {
-        return harness.grpc().assign(AssignRequest.newBuilder().setCollection(collection).setReplication(replication).build());
+        return harness.grpc()
+                .assign(AssignRequest.newBuilder()
+                        .setCollection(collection)
+                        .setReplication(replication)
+                        .build());
     }
 
     /** Retries on retryable errors, because ten seconds may not be enough on a busy machine. */

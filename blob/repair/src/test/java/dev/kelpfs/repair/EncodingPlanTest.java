@@ -28,12 +28,16 @@ class EncodingPlanTest {
         List<EcServer> servers = new ArrayList<>();
         List<PlainReplica> replicas = new ArrayList<>();
         VolumeInformationMessage volume = VolumeInformationMessage.newBuilder()
-                .setId(1).setReplicaPlacement(ReplicaPlacement.parse(replication).toByte()).build();
+                .setId(1)
+                .setReplicaPlacement(ReplicaPlacement.parse(replication).toByte())
+                .build();
         for (int rack = 0; rack < serversInRacks.length; rack++) {
             for (int i = 0; i < serversInRacks[rack]; i++) {
                 ServerAddress address = new ServerAddress("10.0." + rack + "." + i, 8080, 18080);
                 servers.add(new EcServer(address, "dc", "r" + rack, 0, 100));
-                if (i == 0 && replicas.size() < ReplicaPlacement.parse(replication).replicaCount()) replicas.add(new PlainReplica(address, volume));
+                if (i == 0
+                        && replicas.size() < ReplicaPlacement.parse(replication).replicaCount())
+                    replicas.add(new PlainReplica(address, volume));
             }
         }
         return EncodingPlan.of(new EcCluster(servers, Map.of(ONE, replicas), Map.of()), ONE, ratio);
@@ -44,7 +48,9 @@ class EncodingPlanTest {
         EncodingPlan plan = plan("000", ShardRatio.DEFAULT, 5);
         assertThat(plan.after()).isEqualTo(new FaultTolerance(1, 0, 0));
         assertThat(plan.after().covers(plan.before())).isTrue();
-        assertThat(plan).hasToString("volume 1: 10+4 shards on 5 servers, encoded on 10.0.0.0:8080;" + " shards tolerate the loss of any 1 server, replicas the loss of no server");
+        assertThat(plan)
+                .hasToString("volume 1: 10+4 shards on 5 servers, encoded on 10.0.0.0:8080;"
+                        + " shards tolerate the loss of any 1 server, replicas the loss of no server");
     }
 
     /** With three racks, one of them holds five shards, but only four may be lost. */

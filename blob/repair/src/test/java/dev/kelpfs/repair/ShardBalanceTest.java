@@ -41,16 +41,33 @@ class ShardBalanceTest {
     @Test
     void singleServerRackGetsAtMostFourShards() {
         List<EcServer> servers = List.of(
-                server(0, "dc", "r0"), server(1, "dc", "r0"), server(2, "dc", "r1"), server(3, "dc", "r1"), server(4, "dc", "r2"));
-        Map<ServerAddress, Integer> after = applyPlan(cluster(servers, volume(1, Map.of(servers.get(4), ALL)))).get(1);
+                server(0, "dc", "r0"),
+                server(1, "dc", "r0"),
+                server(2, "dc", "r1"),
+                server(3, "dc", "r1"),
+                server(4, "dc", "r2"));
+        Map<ServerAddress, Integer> after = applyPlan(cluster(servers, volume(1, Map.of(servers.get(4), ALL))))
+                .get(1);
         assertThat(after.values()).allMatch(bits -> Integer.bitCount(bits) <= 4);
     }
 
     @Test
     void keepsDuplicateShardOnLessLoadedServer() {
-        List<EcServer> servers = List.of(server(0, "dc", "r"), server(1, "dc", "r"), server(2, "dc", "r"), server(3, "dc", "r"));
-        EcCluster cluster = cluster(servers, volume(1, Map.of(
-                servers.get(0), 0b1111, servers.get(1), 0b1110000, servers.get(2), 0b1110000000, servers.get(3), 0b11110000000001)));
+        List<EcServer> servers =
+                List.of(server(0, "dc", "r"), server(1, "dc", "r"), server(2, "dc", "r"), server(3, "dc", "r"));
+        EcCluster cluster = cluster(
+                servers,
+                volume(
+                        1,
+                        Map.of(
+                                servers.get(0),
+                                0b1111,
+                                servers.get(1),
+                                0b1110000,
+                                servers.get(2),
+                                0b1110000000,
+                                servers.get(3),
+                                0b11110000000001)));
         List<ShardBalance.Steps> plan = ShardBalance.plan(cluster, _ -> true);
         assertThat(plan).hasSize(1);
         assertThat(plan.getFirst().surplus()).isEqualTo(Map.of(servers.get(3).address(), 1));
@@ -62,8 +79,16 @@ class ShardBalanceTest {
         List<EcServer> servers = List.of(server(0, "dc", "r"), server(1, "dc", "r"));
         ServerAddress old = servers.get(1).address();
         VolumeShards volume = new VolumeShards(
-                new VolumeId(1), CollectionName.DEFAULT, ShardRatio.DEFAULT, 7, Map.of(servers.get(0).address(), ALL), Set.of(old));
-        assertThat(ShardBalance.plan(cluster(servers, volume), _ -> true).getFirst().outdated()).containsExactly(old);
+                new VolumeId(1),
+                CollectionName.DEFAULT,
+                ShardRatio.DEFAULT,
+                7,
+                Map.of(servers.get(0).address(), ALL),
+                Set.of(old));
+        assertThat(ShardBalance.plan(cluster(servers, volume), _ -> true)
+                        .getFirst()
+                        .outdated())
+                .containsExactly(old);
     }
 
     /**
@@ -91,14 +116,20 @@ class ShardBalanceTest {
             EcCluster cluster = cluster(empty, volumes.toArray(VolumeShards[]::new));
             Map<Integer, Map<ServerAddress, Integer>> after = applyPlan(cluster);
             after.forEach((id, shards) -> {
-                assertThat(shards.values().stream().mapToInt(Integer::bitCount).sum()).as("shards of volume " + id).isEqualTo(14);
-                assertThat(shards.values().stream().reduce(0, (one, more) -> one | more)).isEqualTo(ALL);
+                assertThat(shards.values().stream().mapToInt(Integer::bitCount).sum())
+                        .as("shards of volume " + id)
+                        .isEqualTo(14);
+                assertThat(shards.values().stream().reduce(0, (one, more) -> one | more))
+                        .isEqualTo(ALL);
                 assertThat(shards.values()).allMatch(bits -> Integer.bitCount(bits) <= 4);
             });
             VolumeShards[] then = after.entrySet().stream()
-                    .map(entry -> new VolumeShards(new VolumeId(entry.getKey()), CollectionName.DEFAULT, entry.getValue()))
+                    .map(entry ->
+                            new VolumeShards(new VolumeId(entry.getKey()), CollectionName.DEFAULT, entry.getValue()))
                     .toArray(VolumeShards[]::new);
-            assertThat(ShardBalance.plan(cluster(empty, then), _ -> true)).as("second plan, round " + round).isEmpty();
+            assertThat(ShardBalance.plan(cluster(empty, then), _ -> true))
+                    .as("second plan, round " + round)
+                    .isEmpty();
         }
     }
 
@@ -114,9 +145,13 @@ class ShardBalanceTest {
             volumes.add(volume(id, shards));
         }
         Map<ServerAddress, Integer> counts = new HashMap<>();
-        applyPlan(cluster(servers, volumes.toArray(VolumeShards[]::new))).values()
+        applyPlan(cluster(servers, volumes.toArray(VolumeShards[]::new)))
+                .values()
                 .forEach(shards -> shards.keySet().forEach(server -> counts.merge(server, 1, Integer::sum)));
-        assertThat(counts).hasSize(20).allSatisfy((server, shards) -> assertThat(shards).as(server.toString()).isEqualTo(7));
+        assertThat(counts)
+                .hasSize(20)
+                .allSatisfy((server, shards) ->
+                        assertThat(shards).as(server.toString()).isEqualTo(7));
     }
 
     private static EcServer server(int number, String dataCenter, String rack) {
@@ -137,10 +172,15 @@ class ShardBalanceTest {
     private static EcCluster cluster(List<EcServer> servers, VolumeShards... volumes) {
         Map<VolumeId, VolumeShards> ecVolumes = new TreeMap<>();
         for (VolumeShards volume : volumes) ecVolumes.put(volume.id(), volume);
-        List<EcServer> counted = servers.stream().map(server -> {
-            int shards = ecVolumes.values().stream().mapToInt(volume -> Integer.bitCount(volume.on(server.address()))).sum();
-            return new EcServer(server.address(), server.dataCenter(), server.rack(), shards, SHARD_SLOTS - shards);
-        }).toList();
+        List<EcServer> counted = servers.stream()
+                .map(server -> {
+                    int shards = ecVolumes.values().stream()
+                            .mapToInt(volume -> Integer.bitCount(volume.on(server.address())))
+                            .sum();
+                    return new EcServer(
+                            server.address(), server.dataCenter(), server.rack(), shards, SHARD_SLOTS - shards);
+                })
+                .toList();
         return new EcCluster(counted, Map.of(), ecVolumes);
     }
 
@@ -152,7 +192,9 @@ class ShardBalanceTest {
             Map<ServerAddress, Integer> shards = after.get(steps.volume().id().bits());
             steps.surplus().forEach((server, bits) -> shards.merge(server, ~bits, (one, keep) -> one & keep));
             for (ShardPlacement.Move move : steps.moves()) {
-                assertThat(shards.get(move.from()) & 1 << move.shard()).as(move.toString()).isNotZero();
+                assertThat(shards.get(move.from()) & 1 << move.shard())
+                        .as(move.toString())
+                        .isNotZero();
                 shards.merge(move.from(), ~(1 << move.shard()), (one, keep) -> one & keep);
                 shards.merge(move.to(), 1 << move.shard(), (one, more) -> one | more);
             }

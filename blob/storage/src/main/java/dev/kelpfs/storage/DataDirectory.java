@@ -8,9 +8,9 @@ import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.DiskSpace;
 import dev.kelpfs.storage.ec.EcDirectory;
 import dev.kelpfs.storage.files.IncomingFiles;
-import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeContext;
@@ -62,11 +62,19 @@ final class DataDirectory {
     private volatile boolean low;
     /** After a write runs out of space, the disk counts as low until free space exceeds this. */
     private volatile long fullBelowBytes;
-    private volatile Runnable onSpaceChange = () -> { };
+
+    private volatile Runnable onSpaceChange = () -> {};
 
     private DataDirectory(
-            int diskId, DataDirectoryOptions options, Path indexDirectory, StoreEnvironment environment,
-            DiskLock lock, String uuid, DiskThreads threads, Durability minDurability, DiskSpace space) {
+            int diskId,
+            DataDirectoryOptions options,
+            Path indexDirectory,
+            StoreEnvironment environment,
+            DiskLock lock,
+            String uuid,
+            DiskThreads threads,
+            Durability minDurability,
+            DiskSpace space) {
         this.diskId = diskId;
         this.options = options;
         this.indexDirectory = indexDirectory;
@@ -83,7 +91,8 @@ final class DataDirectory {
     }
 
     /** Locks the directory. {@link #loadNew} loads its volumes. */
-    static DataDirectory open(int diskId, DataDirectoryOptions options, StoreOptions store, StoreEnvironment environment)
+    static DataDirectory open(
+            int diskId, DataDirectoryOptions options, StoreOptions store, StoreEnvironment environment)
             throws IOException {
         Disk disk = environment.disk();
         Optional<String> problem = DirectoryCheck.problem(disk, options.path());
@@ -95,8 +104,15 @@ final class DataDirectory {
             IncomingFiles.removeLeftovers(disk, options.path());
             if (!indexDirectory.equals(options.path())) IncomingFiles.removeLeftovers(disk, indexDirectory);
             DiskThreads threads = new DiskThreads("disk-" + diskId, store.threadsPerDisk(), store.queuePerDisk());
-            DataDirectory directory = new DataDirectory(diskId, options, indexDirectory, environment, lock,
-                    uuid(disk, options.path(), environment.random()), threads, store.minDurability(),
+            DataDirectory directory = new DataDirectory(
+                    diskId,
+                    options,
+                    indexDirectory,
+                    environment,
+                    lock,
+                    uuid(disk, options.path(), environment.random()),
+                    threads,
+                    store.minDurability(),
                     disk.space(options.path()));
             directory.checkSpace();
             return directory;
@@ -132,13 +148,20 @@ final class DataDirectory {
         SortedMap<VolumeId, VolumeName> names = new TreeMap<>();
         DirectoryScan found = scan();
         for (VolumeName name : found.dataOnly()) {
-            reject(name, files(name).dat() + " has no index or info file; if it belongs to this server, rebuild its index with weed fix," + " otherwise move it elsewhere");
+            reject(
+                    name,
+                    files(name).dat()
+                            + " has no index or info file; if it belongs to this server, rebuild its index with weed fix,"
+                            + " otherwise move it elsewhere");
         }
         for (VolumeName name : found.names()) {
             if (found.erasureCoded().contains(name)) continue;
             VolumeName taken = names.putIfAbsent(name.id(), name);
             if (taken != null) {
-                reject(name, "the directory also contains " + taken + ", which has the same volume id; move one of them elsewhere");
+                reject(
+                        name,
+                        "the directory also contains " + taken
+                                + ", which has the same volume id; move one of them elsewhere");
             }
         }
         names.keySet().removeAll(volumes.keySet());
@@ -185,7 +208,8 @@ final class DataDirectory {
      * @throws VolumeRejectedException if files with that name exist and must not be touched
      */
     Volume create(VolumeName name, NewVolume requested) throws IOException {
-        Volume volume = VolumeOpener.create(context, files(name), requested.placement(), requested.ttl(), requested.reserveBytes());
+        Volume volume = VolumeOpener.create(
+                context, files(name), requested.placement(), requested.ttl(), requested.reserveBytes());
         mounted(volume);
         return volume;
     }
@@ -213,12 +237,14 @@ final class DataDirectory {
     Optional<String> conflictReason(VolumeName requested) throws IOException {
         DirectoryScan found = scan();
         for (VolumeName name : found.dataOnly()) {
-            if (name.id().equals(requested.id())) return Optional.of(files(name).dat() + " already exists without an index or info file");
+            if (name.id().equals(requested.id()))
+                return Optional.of(files(name).dat() + " already exists without an index or info file");
         }
         return found.names().stream()
                 .filter(name -> name.id().equals(requested.id()) && !name.equals(requested))
                 .findFirst()
-                .map(name -> options.path() + " already contains files of volume " + name + "; mount it or move the files elsewhere");
+                .map(name -> options.path() + " already contains files of volume " + name
+                        + "; mount it or move the files elsewhere");
     }
 
     /** Returns the ids of volumes that have files here but are not served. */
@@ -277,13 +303,19 @@ final class DataDirectory {
     }
 
     private void applySpace() {
-        boolean nowLow = options.minFreeSpace().isViolatedBy(space) || space.freeBytes() < fullBelowBytes
+        boolean nowLow = options.minFreeSpace().isViolatedBy(space)
+                || space.freeBytes() < fullBelowBytes
                 || (low && space.freeBytes() < options.minFreeSpace().recoveryThresholdBytes(space.totalBytes()));
         if (!nowLow) fullBelowBytes = 0;
         boolean hasChanged = nowLow != low;
         if (hasChanged) {
-            LOG.warn("disk space for {} changed from {} to {}: {} of {} bytes free, minimum is {}", options.path(),
-                    low ? "low" : "sufficient", nowLow ? "low" : "sufficient", space.freeBytes(), space.totalBytes(),
+            LOG.warn(
+                    "disk space for {} changed from {} to {}: {} of {} bytes free, minimum is {}",
+                    options.path(),
+                    low ? "low" : "sufficient",
+                    nowLow ? "low" : "sufficient",
+                    space.freeBytes(),
+                    space.totalBytes(),
                     options.minFreeSpace());
         }
         low = nowLow;
@@ -305,7 +337,9 @@ final class DataDirectory {
                 applySpace();
             });
         } catch (RejectedExecutionException busy) {
-            LOG.debug("disk queue for {} is full; deferring the space check to the next out-of-space write", options.path());
+            LOG.debug(
+                    "disk queue for {} is full; deferring the space check to the next out-of-space write",
+                    options.path());
         }
     }
 
@@ -319,7 +353,11 @@ final class DataDirectory {
     }
 
     private String lowReason() {
-        return "the disk for " + options.path() + " has " + space.freeBytes() + " bytes free" + (fullBelowBytes > 0 ? " and a write ran out of space" : "; it fell below the minimum of " + options.minFreeSpace() + " and accepts writes again at " + options.minFreeSpace().recoveryThresholdBytes(space.totalBytes()) + " bytes free");
+        return "the disk for " + options.path() + " has " + space.freeBytes() + " bytes free"
+                + (fullBelowBytes > 0
+                        ? " and a write ran out of space"
+                        : "; it fell below the minimum of " + options.minFreeSpace() + " and accepts writes again at "
+                                + options.minFreeSpace().recoveryThresholdBytes(space.totalBytes()) + " bytes free");
     }
 
     /** Refreshes the free space and returns the reason if a file of this size would leave too little. */
@@ -328,7 +366,8 @@ final class DataDirectory {
         DiskSpace now = space;
         DiskSpace spaceAfter = new DiskSpace(now.totalBytes(), Math.max(0, now.freeBytes() - bytes));
         if (bytes <= now.freeBytes() && !options.minFreeSpace().isViolatedBy(spaceAfter)) return Optional.empty();
-        return Optional.of(" has " + now.freeBytes() + " bytes free and must keep at least " + options.minFreeSpace() + " free");
+        return Optional.of(
+                " has " + now.freeBytes() + " bytes free and must keep at least " + options.minFreeSpace() + " free");
     }
 
     boolean isLow() {
@@ -344,7 +383,11 @@ final class DataDirectory {
         if (!reserving) {
             for (Volume volume : volumes.values()) {
                 if (!volume.readOnly().isWritable()) continue;
-                reserved += Math.max(0, sizeLimitBytes - volume.numbers().datBytes() - volume.numbers().idxBytes());
+                reserved += Math.max(
+                        0,
+                        sizeLimitBytes
+                                - volume.numbers().datBytes()
+                                - volume.numbers().idxBytes());
             }
         }
         long more = Math.max(0, space.freeBytes() - reserved) / sizeLimitBytes;
@@ -360,9 +403,17 @@ final class DataDirectory {
      */
     DirectoryReport report(long sizeLimitBytes, boolean reserving, int unreported, int shardSlots) {
         int measured = low || options.maxVolumes() == 0 ? shardSlots : 0;
-        return new DirectoryReport(diskId, options.path(), options.diskType(), uuid, options.tags(), volumes.size(),
-                Math.max(0, effectiveMaxVolumes(sizeLimitBytes, reserving) + measured - unreported), space, low,
-                        List.copyOf(rejected.values()));
+        return new DirectoryReport(
+                diskId,
+                options.path(),
+                options.diskType(),
+                uuid,
+                options.tags(),
+                volumes.size(),
+                Math.max(0, effectiveMaxVolumes(sizeLimitBytes, reserving) + measured - unreported),
+                space,
+                low,
+                List.copyOf(rejected.values()));
     }
 
     int diskId() {

@@ -10,11 +10,14 @@ import java.util.List;
  * @param maxVolumes maximum number of volumes; 0 derives it from the free space
  * @param tags operator-defined labels, in lower case
  */
-public record DataDirectoryOptions(Path path, DiskType diskType, int maxVolumes, MinFreeSpace minFreeSpace, List<String> tags) {
+public record DataDirectoryOptions(
+        Path path, DiskType diskType, int maxVolumes, MinFreeSpace minFreeSpace, List<String> tags) {
     public static final int DEFAULT_MAX_VOLUMES = 8;
 
     public DataDirectoryOptions {
-        if (maxVolumes < 0) throw new IllegalArgumentException("max volume count for " + path + " must not be negative, got " + maxVolumes);
+        if (maxVolumes < 0)
+            throw new IllegalArgumentException(
+                    "max volume count for " + path + " must not be negative, got " + maxVolumes);
         tags = List.copyOf(tags);
     }
 

@@ -12,9 +12,11 @@ public final class DirectoryCheck {
     /** Returns why a directory cannot be used for volumes, or empty if no problem is found. */
     public static Optional<String> problem(Disk disk, Path directory) {
         if (!disk.isDirectory(directory)) {
-            return Optional.of("data directory " + directory + " does not exist or is not a directory; create it first");
+            return Optional.of(
+                    "data directory " + directory + " does not exist or is not a directory; create it first");
         }
-        if (!disk.isWritable(directory)) return Optional.of("data directory " + directory + " is not writable by this process");
+        if (!disk.isWritable(directory))
+            return Optional.of("data directory " + directory + " is not writable by this process");
         try {
             disk.list(directory);
             return Optional.empty();

@@ -26,7 +26,8 @@ public final class DirectoryLock {
      */
     public static DiskLock acquire(StoreEnvironment environment, Path directory, Duration wait) throws IOException {
         Path file = directory.resolve(FILE_NAME);
-        String owner = "process " + ProcessHandle.current().pid() + ", since " + environment.clock().instant();
+        String owner = "process " + ProcessHandle.current().pid() + ", since "
+                + environment.clock().instant();
         long start = environment.ticker().nanos();
         while (true) {
             try {

@@ -27,7 +27,8 @@ import java.util.regex.Pattern;
  * @param plain base names of volumes with exactly a data, an index and an info file in the same directory
  * @param erasureCoded volumes with shards and no data file
  */
-record DirectoryScan(List<VolumeName> names, List<VolumeName> dataOnly, Set<String> plain, Set<VolumeName> erasureCoded) {
+record DirectoryScan(
+        List<VolumeName> names, List<VolumeName> dataOnly, Set<String> plain, Set<VolumeName> erasureCoded) {
     private static final Pattern SHARD = Pattern.compile("\\.ec(x|[0-9]{2})");
     private static final Pattern SUFFIX = Pattern.compile("\\.(idx|vif|note|cpc|cpd|cpx|ecx|ec[0-9]{2})");
     private static final int SUPERBLOCK_BYTES = 8;
@@ -41,7 +42,8 @@ record DirectoryScan(List<VolumeName> names, List<VolumeName> dataOnly, Set<Stri
             int dot = Math.max(0, file.lastIndexOf('.'));
             String suffix = file.substring(dot);
             if (suffix.equals(Tombstones.SUFFIX)) continue;
-            suffixes.computeIfAbsent(file.substring(0, dot), _ -> new HashSet<>()).add(suffix);
+            suffixes.computeIfAbsent(file.substring(0, dot), _ -> new HashSet<>())
+                    .add(suffix);
             if (SUFFIX.matcher(suffix).matches()) bases.add(file.substring(0, dot));
             if (suffix.equals(".dat")) data.add(file.substring(0, dot));
         }
@@ -56,11 +58,14 @@ record DirectoryScan(List<VolumeName> names, List<VolumeName> dataOnly, Set<Stri
             if (disk.size(dataDirectory.resolve(base + ".dat")) <= SUPERBLOCK_BYTES) data.remove(base);
         }
         List<String> erasureCoded = suffixes.entrySet().stream()
-                .filter(found -> !found.getValue().contains(".dat") && found.getValue().stream().anyMatch(SHARD.asMatchPredicate()))
-                .map(Map.Entry::getKey).toList();
+                .filter(found -> !found.getValue().contains(".dat")
+                        && found.getValue().stream().anyMatch(SHARD.asMatchPredicate()))
+                .map(Map.Entry::getKey)
+                .toList();
         if (!indexDirectory.equals(dataDirectory)) suffixes.clear();
         suffixes.values().removeIf(found -> !found.equals(PLAIN));
-        return new DirectoryScan(parsed(bases), parsed(data), Set.copyOf(suffixes.keySet()), Set.copyOf(parsed(erasureCoded)));
+        return new DirectoryScan(
+                parsed(bases), parsed(data), Set.copyOf(suffixes.keySet()), Set.copyOf(parsed(erasureCoded)));
     }
 
     private static List<VolumeName> parsed(Collection<String> bases) {

@@ -18,7 +18,8 @@ sealed interface DirectorySelection {
     /** No directory has space for the volume. The detail gives the reason for each directory. */
     record None(String detail) implements DirectorySelection {}
 
-    static DirectorySelection of(List<DataDirectory> directories, NewVolume request, long sizeLimitBytes, boolean reserving)
+    static DirectorySelection of(
+            List<DataDirectory> directories, NewVolume request, long sizeLimitBytes, boolean reserving)
             throws IOException {
         VolumeName name = request.name();
         List<DataDirectory> holders = new ArrayList<>();
@@ -27,17 +28,23 @@ sealed interface DirectorySelection {
             if (taken.isPresent()) return new Conflict(taken.get());
             if (directory.find(name.id()).contains(name)) holders.add(directory);
         }
-        if (holders.size() > 1) return new Conflict("multiple directories contain files of volume " + name + "; mount it or move the files elsewhere");
+        if (holders.size() > 1)
+            return new Conflict(
+                    "multiple directories contain files of volume " + name + "; mount it or move the files elsewhere");
         List<String> reasons = new ArrayList<>();
-        return (holders.isEmpty() ? directories : holders).stream()
-                .filter(directory -> {
-                    Optional<String> rejection = rejectionReason(directory, request.diskType(), 0, sizeLimitBytes, reserving);
-                    rejection.ifPresent(reason -> reasons.add(directory.options().path() + reason));
-                    return rejection.isEmpty();
-                })
-                .min(Comparator.comparingInt(directory -> directory.volumes().size()))
-                .<DirectorySelection>map(Selected::new)
-                .orElseGet(() -> new None(String.join("; ", reasons)));
+        return (holders.isEmpty() ? directories : holders)
+                .stream()
+                        .filter(directory -> {
+                            Optional<String> rejection =
+                                    rejectionReason(directory, request.diskType(), 0, sizeLimitBytes, reserving);
+                            rejection.ifPresent(
+                                    reason -> reasons.add(directory.options().path() + reason));
+                            return rejection.isEmpty();
+                        })
+                        .min(Comparator.comparingInt(
+                                directory -> directory.volumes().size()))
+                        .<DirectorySelection>map(Selected::new)
+                        .orElseGet(() -> new None(String.join("; ", reasons)));
     }
 
     /**
@@ -45,15 +52,17 @@ sealed interface DirectorySelection {
      *
      * @param removedVolumes number of volumes being removed to make space for the new one
      */
-    static Optional<String> rejectionReason(DataDirectory directory, DiskType type, int removedVolumes, long sizeLimitBytes,
-            boolean reserving) {
+    static Optional<String> rejectionReason(
+            DataDirectory directory, DiskType type, int removedVolumes, long sizeLimitBytes, boolean reserving) {
         DataDirectoryOptions options = directory.options();
         if (!options.diskType().equals(type)) {
-            return Optional.of(" has disk type " + options.diskType().readable() + ", but " + type.readable() + " was requested");
+            return Optional.of(
+                    " has disk type " + options.diskType().readable() + ", but " + type.readable() + " was requested");
         }
         if (directory.isLow()) return Optional.of(" fell below its minimum free space of " + options.minFreeSpace());
         int mounted = directory.volumes().size();
-        if (mounted - removedVolumes < directory.effectiveMaxVolumes(sizeLimitBytes, reserving)) return Optional.empty();
+        if (mounted - removedVolumes < directory.effectiveMaxVolumes(sizeLimitBytes, reserving))
+            return Optional.empty();
         return Optional.of(" is at its limit of " + mounted + " volumes");
     }
 }

@@ -24,12 +24,16 @@ final class DiskThreads implements Executor, AutoCloseable {
     private final int threads;
 
     DiskThreads(String name, int threads, int queue) {
-        this(threads, queue, Thread.ofPlatform().name(name + "-", 0).daemon(true).factory());
+        this(
+                threads,
+                queue,
+                Thread.ofPlatform().name(name + "-", 0).daemon(true).factory());
     }
 
     DiskThreads(int threads, int queue, ThreadFactory factory) {
         this.threads = threads;
-        pool = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(queue), factory);
+        pool = new ThreadPoolExecutor(
+                threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(queue), factory);
         pool.allowCoreThreadTimeOut(true);
     }
 

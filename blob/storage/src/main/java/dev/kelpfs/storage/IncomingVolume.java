@@ -42,7 +42,8 @@ public final class IncomingVolume implements AutoCloseable {
      * it.
      */
     public Volume open() throws IOException {
-        return VolumeOpener.open(directory.context(), files()).orElseThrow(() -> new IOException(files().dat() + " is missing"));
+        return VolumeOpener.open(directory.context(), files())
+                .orElseThrow(() -> new IOException(files().dat() + " is missing"));
     }
 
     DataDirectory directory() {
@@ -66,7 +67,10 @@ public final class IncomingVolume implements AutoCloseable {
         try {
             incoming.remove();
         } catch (IOException failed) {
-            LOG.warn("failed to delete {} from an incomplete copy; it will be deleted on the next start: {}", files().dat(), failed.getMessage());
+            LOG.warn(
+                    "failed to delete {} from an incomplete copy; it will be deleted on the next start: {}",
+                    files().dat(),
+                    failed.getMessage());
         } finally {
             store.ended(this);
         }

@@ -33,7 +33,9 @@ final class IncomingVolumes {
 
     /** Records that volumes were deleted, so that in-flight copies do not resurrect them. */
     void deleted(Predicate<VolumeName> filter) {
-        incoming.values().stream().filter(volume -> filter.test(volume.files().name())).forEach(IncomingVolume::deleted);
+        incoming.values().stream()
+                .filter(volume -> filter.test(volume.files().name()))
+                .forEach(IncomingVolume::deleted);
     }
 
     void ended(IncomingVolume volume) {
@@ -41,33 +43,40 @@ final class IncomingVolumes {
         store.volume(volume.id()).ifPresent(old -> old.setBeingReplaced(false));
     }
 
-    ReceiveResult receive(VolumeName name, DiskType type, long bytes, long sizeLimitBytes, boolean reserving) throws IOException {
-        if (has(name.id())) return new ReceiveResult.Conflict("this server is already receiving a copy of volume " + name.id());
+    ReceiveResult receive(VolumeName name, DiskType type, long bytes, long sizeLimitBytes, boolean reserving)
+            throws IOException {
+        if (has(name.id()))
+            return new ReceiveResult.Conflict("this server is already receiving a copy of volume " + name.id());
         Optional<Volume> old = store.volume(name.id());
         for (DataDirectory directory : directories) {
             for (VolumeName found : directory.find(name.id())) {
                 if (old.isPresent() && found.equals(old.get().files().name())) continue;
                 Optional<String> remains = VolumeOpener.describeFiles(directory.disk(), directory.files(found));
                 if (remains.isEmpty()) continue;
-                return new ReceiveResult.Conflict("this server has unserved files for volume " + found + ": " + remains.get());
+                return new ReceiveResult.Conflict(
+                        "this server has unserved files for volume " + found + ": " + remains.get());
             }
         }
         List<String> reasons = new ArrayList<>();
         Optional<DataDirectory> chosen = directories.stream()
                 .filter(directory -> {
-                    Optional<String> rejection = rejectionReason(directory, name.id(), type, bytes, sizeLimitBytes, reserving);
-                    rejection.ifPresent(reason -> reasons.add(directory.options().path() + reason));
+                    Optional<String> rejection =
+                            rejectionReason(directory, name.id(), type, bytes, sizeLimitBytes, reserving);
+                    rejection.ifPresent(
+                            reason -> reasons.add(directory.options().path() + reason));
                     return rejection.isEmpty();
                 })
                 // Prefer the directory that already has the volume, so that it is replaced atomically.
-                .min(Comparator.comparing((DataDirectory directory) -> !directory.volumes().containsKey(name.id()))
-                        .thenComparingInt(directory -> directory.volumes().size()
-                                - directory.effectiveMaxVolumes(sizeLimitBytes, reserving)));
+                .min(Comparator.comparing((DataDirectory directory) ->
+                                !directory.volumes().containsKey(name.id()))
+                        .thenComparingInt(directory ->
+                                directory.volumes().size() - directory.effectiveMaxVolumes(sizeLimitBytes, reserving)));
         if (chosen.isEmpty()) {
-            return new ReceiveResult.NoSpace("no space left for disk type " + type.readable() + " and " + bytes + " bytes: "
-                    + String.join("; ", reasons));
+            return new ReceiveResult.NoSpace("no space left for disk type " + type.readable() + " and " + bytes
+                    + " bytes: " + String.join("; ", reasons));
         }
-        IncomingFiles files = IncomingFiles.begin(chosen.get().disk(), chosen.get().files(name));
+        IncomingFiles files =
+                IncomingFiles.begin(chosen.get().disk(), chosen.get().files(name));
         IncomingVolume volume = new IncomingVolume(store, chosen.get(), files);
         incoming.put(name.id(), volume);
         old.ifPresent(before -> before.setBeingReplaced(true));
@@ -98,7 +107,8 @@ final class IncomingVolumes {
      * @throws IOException if the volume was deleted during the transfer
      */
     void check(IncomingVolume volume) throws IOException {
-        if (incoming.get(volume.id()) != volume) throw new IllegalStateException("the transfer of volume " + volume.id() + " has already ended");
+        if (incoming.get(volume.id()) != volume)
+            throw new IllegalStateException("the transfer of volume " + volume.id() + " has already ended");
         if (volume.isDeleted()) throw new IOException("volume " + volume.id() + " was deleted during the transfer");
     }
 }

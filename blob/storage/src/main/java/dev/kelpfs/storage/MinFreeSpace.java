@@ -13,7 +13,8 @@ public record MinFreeSpace(double percent, long bytes) {
     public static final MinFreeSpace DEFAULT = new MinFreeSpace(1, 0);
 
     public MinFreeSpace {
-        if (!(percent >= 0 && percent <= 100)) throw new IllegalArgumentException("percent must be between 0 and 100, got " + percent);
+        if (!(percent >= 0 && percent <= 100))
+            throw new IllegalArgumentException("percent must be between 0 and 100, got " + percent);
         if (bytes < 0) throw new IllegalArgumentException("size must not be negative, got " + bytes);
     }
 

@@ -13,7 +13,12 @@ import dev.kelpfs.storage.files.VolumeName;
  * @param reserveBytes space to preallocate for the data file; 0 for none
  */
 public record NewVolume(
-        VolumeId id, CollectionName collection, ReplicaPlacement placement, Ttl ttl, DiskType diskType, long reserveBytes) {
+        VolumeId id,
+        CollectionName collection,
+        ReplicaPlacement placement,
+        Ttl ttl,
+        DiskType diskType,
+        long reserveBytes) {
     /** Returns the base name of the volume's files. */
     VolumeName name() {
         return new VolumeName(collection, id);

@@ -16,8 +16,10 @@ final class ParallelWork<T> {
     /** Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private final Iterator<T> remaining;
+
     @GuardedBy("this")
     private int running;
+
     @GuardedBy("this")
     private @Nullable Throwable failure;
 

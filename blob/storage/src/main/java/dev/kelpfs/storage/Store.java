@@ -11,9 +11,9 @@ import dev.kelpfs.storage.ec.EcShardReport;
 import dev.kelpfs.storage.ec.EcStore;
 import dev.kelpfs.storage.ec.StripeLayout.BlockSizes;
 import dev.kelpfs.storage.files.IndexRelocation;
-import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeRemoval;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeStats;
@@ -61,6 +61,7 @@ public final class Store implements AutoCloseable {
 
     /** Volumes that were unmounted on request and whose files still exist. */
     private final Set<VolumeId> unmounted = ConcurrentHashMap.newKeySet();
+
     private final Set<VolumeId> deleted = ConcurrentHashMap.newKeySet();
 
     private final EcStore shards;
@@ -76,7 +77,8 @@ public final class Store implements AutoCloseable {
         this.environment = environment;
         this.directories = directories;
         this.incoming = new IncomingVolumes(this, directories);
-        this.shards = new EcStore(new EcEnvironment(environment.disk(), environment.clock(), environment.random(), BlockSizes.FORMAT),
+        this.shards = new EcStore(
+                new EcEnvironment(environment.disk(), environment.clock(), environment.random(), BlockSizes.FORMAT),
                 directories.stream().map(DataDirectory::forShards).toList());
     }
 
@@ -194,7 +196,8 @@ public final class Store implements AutoCloseable {
     public synchronized AllocateResult allocate(NewVolume request) throws IOException {
         Volume mounted = serving.get(request.id());
         if (mounted != null) return new AllocateResult.AlreadyMounted(mounted);
-        if (incoming.has(request.id())) return new AllocateResult.Conflict("a copy of this volume is being received from another server");
+        if (incoming.has(request.id()))
+            return new AllocateResult.Conflict("a copy of this volume is being received from another server");
         return switch (DirectorySelection.of(directories, request, sizeLimitBytes, reserving)) {
             case DirectorySelection.Conflict(String reason) -> new AllocateResult.Conflict(reason);
             case DirectorySelection.None(String detail) -> new AllocateResult.NoSpace(detail);
@@ -222,7 +225,8 @@ public final class Store implements AutoCloseable {
     public synchronized MountResult mount(VolumeId id) throws IOException {
         Volume mounted = serving.get(id);
         if (mounted != null) return new MountResult.AlreadyMounted(mounted);
-        if (incoming.has(id)) return new MountResult.Rejected("a copy of this volume is being received from another server");
+        if (incoming.has(id))
+            return new MountResult.Rejected("a copy of this volume is being received from another server");
         for (DataDirectory directory : directories) {
             for (VolumeName name : directory.find(id)) {
                 try {
@@ -306,7 +310,8 @@ public final class Store implements AutoCloseable {
             incoming.ended(volume);
             mount(volume.id());
         }
-        return volume(volume.id()).orElseThrow(() -> new IOException("volume " + volume.id() + " was copied but cannot be mounted"));
+        return volume(volume.id())
+                .orElseThrow(() -> new IOException("volume " + volume.id() + " was copied but cannot be mounted"));
     }
 
     synchronized void ended(IncomingVolume volume) {
@@ -404,8 +409,8 @@ public final class Store implements AutoCloseable {
         long now = environment.clock().instant().getEpochSecond();
         List<VolumeId> deleted = new ArrayList<>();
         for (Volume volume : volumes()) {
-            Predicate<VolumeStats> hasExpired = numbers -> isExpired(volume, numbers, now)
-                    && VolumeExpiry.isDeletable(volume.ttl(), numbers, now);
+            Predicate<VolumeStats> hasExpired =
+                    numbers -> isExpired(volume, numbers, now) && VolumeExpiry.isDeletable(volume.ttl(), numbers, now);
             // Checked again once writes are blocked, since a newly stored file postpones the expiry.
             if (!hasExpired.test(volume.numbers()) || !volume.unmountIf(hasExpired)) continue;
             log.info("{} has expired (TTL {})", volume, volume.ttl());
@@ -442,21 +447,37 @@ public final class Store implements AutoCloseable {
         List<EcShardReport> ecReports = shards.report();
         List<DirectoryReport> disks = directories.stream()
                 .map(directory -> directory.report(
-                        sizeLimitBytes, reserving, unreported.getOrDefault(directory, 0), shardSlots(ecReports, directory.diskId()))).toList();
+                        sizeLimitBytes,
+                        reserving,
+                        unreported.getOrDefault(directory, 0),
+                        shardSlots(ecReports, directory.diskId())))
+                .toList();
         Set<VolumeId> taken = new TreeSet<>();
         for (DataDirectory directory : directories) taken.addAll(directory.rejectedIds());
         taken.addAll(unmounted);
         taken.removeAll(serving.keySet());
-        List<VolumeId> deletedIds = deleted.stream().filter(id -> !taken.contains(id) && !serving.containsKey(id)).toList();
+        List<VolumeId> deletedIds = deleted.stream()
+                .filter(id -> !taken.contains(id) && !serving.containsKey(id))
+                .toList();
         return new StoreReport(
-                List.copyOf(announced.values()), expired, withheld, List.copyOf(taken), deletedIds, disks, ecReports, maxKey);
+                List.copyOf(announced.values()),
+                expired,
+                withheld,
+                List.copyOf(taken),
+                deletedIds,
+                disks,
+                ecReports,
+                maxKey);
     }
 
     /**
      * Returns the slots occupied by a directory's shards: one per set of shards that holds as much data as a volume.
      */
     private static int shardSlots(List<EcShardReport> shards, int diskId) {
-        int count = shards.stream().filter(report -> report.diskId() == diskId).mapToInt(report -> report.shardBytes().size()).sum();
+        int count = shards.stream()
+                .filter(report -> report.diskId() == diskId)
+                .mapToInt(report -> report.shardBytes().size())
+                .sum();
         return Math.ceilDiv(count, ShardRatio.DEFAULT.data());
     }
 
@@ -464,10 +485,23 @@ public final class Store implements AutoCloseable {
     public VolumeReport report(Volume volume) {
         DataDirectory directory = directoryOf(volume);
         VolumeStats numbers = volume.numbers();
-        return new VolumeReport(volume.id(), volume.collection(), numbers.datBytes(), numbers.fileBytes(), numbers.files(),
-                numbers.deleted(), numbers.deletedBytes(), !volume.readOnly().isWritable(),
-                volume.readOnly().writeRejection().orElse(""), volume.placement(), volume.version().number(), volume.ttl(),
-                numbers.revision(), numbers.modifiedEpochSeconds(), directory.options().diskType(), directory.diskId());
+        return new VolumeReport(
+                volume.id(),
+                volume.collection(),
+                numbers.datBytes(),
+                numbers.fileBytes(),
+                numbers.files(),
+                numbers.deleted(),
+                numbers.deletedBytes(),
+                !volume.readOnly().isWritable(),
+                volume.readOnly().writeRejection().orElse(""),
+                volume.placement(),
+                volume.version().number(),
+                volume.ttl(),
+                numbers.revision(),
+                numbers.modifiedEpochSeconds(),
+                directory.options().diskType(),
+                directory.diskId());
     }
 
     private DataDirectory directoryOf(Volume volume) {

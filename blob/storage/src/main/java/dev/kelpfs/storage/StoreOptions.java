@@ -30,13 +30,20 @@ public record StoreOptions(
     public StoreOptions {
         directories = List.copyOf(directories);
         if (directories.isEmpty()) throw new IllegalArgumentException("a store needs at least one data directory");
-        if (threadsPerDisk < 1 || queuePerDisk < 1) throw new IllegalArgumentException("thread count and queue size must be positive");
-        if (lockWait.isNegative()) throw new IllegalArgumentException("lock wait must not be negative, got " + lockWait);
+        if (threadsPerDisk < 1 || queuePerDisk < 1)
+            throw new IllegalArgumentException("thread count and queue size must be positive");
+        if (lockWait.isNegative())
+            throw new IllegalArgumentException("lock wait must not be negative, got " + lockWait);
     }
 
     /** Returns options with the default limits. */
     public static StoreOptions of(List<DataDirectoryOptions> directories) {
-        return new StoreOptions(directories, Optional.empty(), DEFAULT_THREADS_PER_DISK, DEFAULT_QUEUE_PER_DISK,
-                Durability.PROCESS_DEATH, DEFAULT_LOCK_WAIT);
+        return new StoreOptions(
+                directories,
+                Optional.empty(),
+                DEFAULT_THREADS_PER_DISK,
+                DEFAULT_QUEUE_PER_DISK,
+                Durability.PROCESS_DEATH,
+                DEFAULT_LOCK_WAIT);
     }
 }

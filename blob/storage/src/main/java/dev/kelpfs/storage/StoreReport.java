@@ -16,8 +16,14 @@ import java.util.List;
  * @param maxKey the largest key across all volumes, unsigned
  */
 public record StoreReport(
-        List<VolumeReport> volumes, List<VolumeId> expired, List<VolumeId> withheld, List<VolumeId> taken,
-        List<VolumeId> deleted, List<DirectoryReport> directories, List<EcShardReport> shards, long maxKey) {
+        List<VolumeReport> volumes,
+        List<VolumeId> expired,
+        List<VolumeId> withheld,
+        List<VolumeId> taken,
+        List<VolumeId> deleted,
+        List<DirectoryReport> directories,
+        List<EcShardReport> shards,
+        long maxKey) {
     public StoreReport {
         volumes = List.copyOf(volumes);
         expired = List.copyOf(expired);

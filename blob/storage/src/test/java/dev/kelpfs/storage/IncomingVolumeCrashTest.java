@@ -16,12 +16,12 @@ import dev.kelpfs.disk.faulty.FaultPlan;
 import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.faulty.PowerLossChoices;
 import dev.kelpfs.disk.memory.MemoryDisk;
+import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.files.VolumeName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -47,8 +47,10 @@ class IncomingVolumeCrashTest {
     private static final int LOSSES = 12;
 
     private static Store open(Disk disk) throws IOException {
-        DataDirectoryOptions directory = new DataDirectoryOptions(DATA, DiskType.HDD, 3, MinFreeSpace.DEFAULT, List.of());
-        StoreOptions options = new StoreOptions(List.of(directory), Optional.empty(), 1, 64, Durability.PROCESS_DEATH, Duration.ZERO);
+        DataDirectoryOptions directory =
+                new DataDirectoryOptions(DATA, DiskType.HDD, 3, MinFreeSpace.DEFAULT, List.of());
+        StoreOptions options =
+                new StoreOptions(List.of(directory), Optional.empty(), 1, 64, Durability.PROCESS_DEATH, Duration.ZERO);
         InstantSource clock = () -> Instant.ofEpochSecond(1_700_000_000);
         return Store.open(options, new StoreEnvironment(disk, clock, () -> 0, new SplittableRandom(1)));
     }
@@ -63,10 +65,14 @@ class IncomingVolumeCrashTest {
     private static MemoryDisk diskWith(long... keys) throws IOException {
         MemoryDisk disk = disk();
         try (Store store = open(disk)) {
-            NewVolume spec = new NewVolume(ID, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
+            NewVolume spec =
+                    new NewVolume(ID, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
             Volume volume = ((AllocateResult.Allocated) store.allocate(spec)).volume();
             for (long key : keys) {
-                volume.append(NeedleDraft.of(new NeedleKey(key), new Cookie(1)).data(ByteBuffer.wrap(new byte[] {(byte) key})).build(),
+                volume.append(
+                        NeedleDraft.of(new NeedleKey(key), new Cookie(1))
+                                .data(ByteBuffer.wrap(new byte[] {(byte) key}))
+                                .build(),
                         Durability.POWER_LOSS);
             }
         }
@@ -89,9 +95,11 @@ class IncomingVolumeCrashTest {
     private static boolean receive(FaultyDisk disk, Map<String, byte[]> copy) {
         try (Store store = open(disk)) {
             VolumeName name = new VolumeName(CollectionName.DEFAULT, ID);
-            try (IncomingVolume incoming = ((ReceiveResult.Receiving) store.receive(name, DiskType.HDD, 100)).volume()) {
+            try (IncomingVolume incoming =
+                    ((ReceiveResult.Receiving) store.receive(name, DiskType.HDD, 100)).volume()) {
                 for (Map.Entry<String, byte[]> each : copy.entrySet()) {
-                    try (DiskFile file = disk.open(incoming.files().dat().resolveSibling(each.getKey()), Open.CREATE_NEW)) {
+                    try (DiskFile file =
+                            disk.open(incoming.files().dat().resolveSibling(each.getKey()), Open.CREATE_NEW)) {
                         file.write(ByteBuffer.wrap(each.getValue()), 0);
                         file.sync();
                     }
@@ -105,7 +113,9 @@ class IncomingVolumeCrashTest {
         }
     }
 
-    private static void check(Disk left, TreeSet<Long> before, TreeSet<Long> after, boolean accepted, String description) throws IOException {
+    private static void check(
+            Disk left, TreeSet<Long> before, TreeSet<Long> after, boolean accepted, String description)
+            throws IOException {
         try (Store store = open(left)) {
             TreeSet<Long> found = new TreeSet<>();
             Optional<Volume> volume = store.volume(ID);
@@ -118,7 +128,9 @@ class IncomingVolumeCrashTest {
             }
             if (accepted) assertThat(found).as(description).isEqualTo(after);
             else assertThat(found).as(description).isIn(before, after);
-            assertThat(left.list(DATA)).as(description).noneMatch(name -> name.contains(".cp") || name.equals(".kelp-incoming"));
+            assertThat(left.list(DATA))
+                    .as(description)
+                    .noneMatch(name -> name.contains(".cp") || name.equals(".kelp-incoming"));
         }
     }
 
@@ -138,7 +150,11 @@ class IncomingVolumeCrashTest {
             check(crashing.afterProcessDeath(), before, after, accepted, "process crash in call " + call);
             SplittableRandom random = new SplittableRandom(call);
             for (int loss = 0; loss < LOSSES; loss++) {
-                check(crashing.afterPowerLoss(PowerLossChoices.random(random)), before, after, accepted,
+                check(
+                        crashing.afterPowerLoss(PowerLossChoices.random(random)),
+                        before,
+                        after,
+                        accepted,
                         "power loss " + loss + " in call " + call);
             }
         }

@@ -15,15 +15,21 @@ class MinFreeSpaceTest {
         MinFreeSpace bytes = new MinFreeSpace(0, 200);
         assertThat(bytes.isViolatedBy(new DiskSpace(1000, 200))).isFalse();
         assertThat(bytes.isViolatedBy(new DiskSpace(1000, 199))).isTrue();
-        assertThat(new MinFreeSpace(0, 0).isViolatedBy(new DiskSpace(1000, 0))).as("no free space is required").isFalse();
+        assertThat(new MinFreeSpace(0, 0).isViolatedBy(new DiskSpace(1000, 0)))
+                .as("no free space is required")
+                .isFalse();
     }
 
     @Test
     void recoversAtTenPercentAboveMinimum() {
         assertThat(new MinFreeSpace(10, 0).recoveryThresholdBytes(1000)).isEqualTo(110);
         assertThat(new MinFreeSpace(0, 200).recoveryThresholdBytes(1000)).isEqualTo(220);
-        assertThat(new MinFreeSpace(98, 0).recoveryThresholdBytes(1000)).as("threshold is reachable").isEqualTo(990);
-        assertThat(new MinFreeSpace(0, 2000).recoveryThresholdBytes(1000)).as("never").isEqualTo(2000);
+        assertThat(new MinFreeSpace(98, 0).recoveryThresholdBytes(1000))
+                .as("threshold is reachable")
+                .isEqualTo(990);
+        assertThat(new MinFreeSpace(0, 2000).recoveryThresholdBytes(1000))
+                .as("never")
+                .isEqualTo(2000);
         assertThat(new MinFreeSpace(0, 0).recoveryThresholdBytes(1000)).isZero();
     }
 

@@ -65,15 +65,19 @@ class ParallelWorkTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 20})
     void processesEveryDirectoryAndReportsAllFailures(int startableThreads) {
-        Throwable caught = catchThrowable(() -> ParallelTasks.run(ITEMS, new LimitedThreadFactory(startableThreads), item -> {
-            done.add(item);
-            if (item == 3) throw new IOException("3");
-            if (item == 4) throw new IllegalStateException("4");
-            if (item == 5) throw new OutOfMemoryError("5");
-        }));
+        Throwable caught =
+                catchThrowable(() -> ParallelTasks.run(ITEMS, new LimitedThreadFactory(startableThreads), item -> {
+                    done.add(item);
+                    if (item == 3) throw new IOException("3");
+                    if (item == 4) throw new IllegalStateException("4");
+                    if (item == 5) throw new OutOfMemoryError("5");
+                }));
         assertThat(done).containsExactlyInAnyOrderElementsOf(ITEMS);
         assertThat(caught.getSuppressed()).hasSize(2);
-        assertThat(caught.getMessage() + caught.getSuppressed()[0].getMessage() + caught.getSuppressed()[1].getMessage())
-                .matches("[345]{3}").contains("3", "4", "5");
+        assertThat(caught.getMessage()
+                        + caught.getSuppressed()[0].getMessage()
+                        + caught.getSuppressed()[1].getMessage())
+                .matches("[345]{3}")
+                .contains("3", "4", "5");
     }
 }

@@ -55,8 +55,8 @@ class StoreCorruptionTest {
         disk.createDirectories(ONE);
         try (Store store = open(disk)) {
             for (VolumeId id : List.of(CORRUPT, OTHER)) {
-                AllocateResult result = store.allocate(new NewVolume(
-                        id, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0));
+                AllocateResult result = store.allocate(
+                        new NewVolume(id, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0));
                 Volume volume = ((AllocateResult.Allocated) result).volume();
                 for (long key = 1; key <= 3; key++) put(volume, key);
                 volume.delete(new NeedleKey(2), Optional.empty(), Durability.PROCESS_DEATH);
@@ -67,13 +67,19 @@ class StoreCorruptionTest {
 
     private Store open(Disk disk) throws IOException {
         StoreOptions options = new StoreOptions(
-                List.of(new DataDirectoryOptions(ONE, DiskType.HDD, 8, MinFreeSpace.DEFAULT, List.of())), Optional.empty(), 1,
-                16, Durability.PROCESS_DEATH, Duration.ZERO);
+                List.of(new DataDirectoryOptions(ONE, DiskType.HDD, 8, MinFreeSpace.DEFAULT, List.of())),
+                Optional.empty(),
+                1,
+                16,
+                Durability.PROCESS_DEATH,
+                Duration.ZERO);
         return Store.open(options, new StoreEnvironment(disk, clock, Ticker.system(), new SplittableRandom(3)));
     }
 
     private static void put(Volume volume, long key) throws IOException {
-        NeedleDraft draft = NeedleDraft.of(new NeedleKey(key), new Cookie(1)).data(ByteBuffer.wrap(content(volume, key))).build();
+        NeedleDraft draft = NeedleDraft.of(new NeedleKey(key), new Cookie(1))
+                .data(ByteBuffer.wrap(content(volume, key)))
+                .build();
         assertThat(volume.append(draft, Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
     }
 
@@ -133,7 +139,10 @@ class StoreCorruptionTest {
         };
         try (Store store = open(failing)) {
             assertServed(store, "an error");
-            assertThat(store.report().directories().getFirst().rejected()).singleElement().asString().contains("planned");
+            assertThat(store.report().directories().getFirst().rejected())
+                    .singleElement()
+                    .asString()
+                    .contains("planned");
         }
         try (Store store = open(disk)) {
             assertThat(store.volume(CORRUPT)).isPresent();
@@ -155,7 +164,8 @@ class StoreCorruptionTest {
             put(store.volume(OTHER).orElseThrow(), 9);
         }
         files.forEach((path, bytes) -> {
-            if (path.getFileName().toString().startsWith("2.")) assertThat(disk.snapshot().get(path)).as(description).startsWith(bytes);
+            if (path.getFileName().toString().startsWith("2."))
+                assertThat(disk.snapshot().get(path)).as(description).startsWith(bytes);
         });
         try (Store store = open(disk)) {
             assertServed(store, description + ", reopened");
@@ -170,7 +180,8 @@ class StoreCorruptionTest {
         assertContent(other, 1, description);
         assertThat(other.find(new NeedleKey(2))).as(description).isNotInstanceOf(FindResult.Hit.class);
         assertContent(other, 3, description);
-        boolean reported = store.report().directories().getFirst().rejected().stream().anyMatch(reason -> reason.startsWith("1: "));
+        boolean reported = store.report().directories().getFirst().rejected().stream()
+                .anyMatch(reason -> reason.startsWith("1: "));
         assertThat(store.volume(CORRUPT).isPresent() ^ reported).as(description).isTrue();
     }
 

@@ -64,7 +64,8 @@ class StoreDirectoriesTest {
         for (Store store : opened) store.close();
     }
 
-    private Store open(Disk disk, Optional<Path> indexDirectory, DataDirectoryOptions... directories) throws IOException {
+    private Store open(Disk disk, Optional<Path> indexDirectory, DataDirectoryOptions... directories)
+            throws IOException {
         StoreOptions options = new StoreOptions(
                 List.of(directories), indexDirectory, 2, 1024, Durability.PROCESS_DEATH, Duration.ZERO);
         Store store = Store.open(options, new StoreEnvironment(disk, clock, Ticker.system(), new SplittableRandom(3)));
@@ -95,7 +96,9 @@ class StoreDirectoriesTest {
         Volume volume = allocate(store, 1, DiskType.HDD);
         CountDownLatch reported = new CountDownLatch(1);
         store.onSpaceChange(reported::countDown);
-        NeedleDraft large = NeedleDraft.of(new NeedleKey(7), new Cookie(1)).data(ByteBuffer.wrap(new byte[2_000_000])).build();
+        NeedleDraft large = NeedleDraft.of(new NeedleKey(7), new Cookie(1))
+                .data(ByteBuffer.wrap(new byte[2_000_000]))
+                .build();
         assertThat(volume.append(large, Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.DiskFull.class);
         assertThat(reported.await(1, TimeUnit.MINUTES)).isTrue();
         assertThat(volume.readOnly().isWritable()).isFalse();
@@ -110,7 +113,9 @@ class StoreDirectoriesTest {
         store.onSpaceChange(reported::countDown);
         try (DiskFile filler = disk.open(ONE.resolve("filler"), Open.CREATE)) {
             filler.write(ByteBuffer.allocate(900_000), 0);
-            NeedleDraft large = NeedleDraft.of(new NeedleKey(7), new Cookie(1)).data(ByteBuffer.wrap(new byte[200_000])).build();
+            NeedleDraft large = NeedleDraft.of(new NeedleKey(7), new Cookie(1))
+                    .data(ByteBuffer.wrap(new byte[200_000]))
+                    .build();
             assertThat(volume.append(large, Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.DiskFull.class);
             assertThat(reported.await(1, TimeUnit.MINUTES)).isTrue();
             filler.truncate(0);
@@ -126,7 +131,9 @@ class StoreDirectoriesTest {
     }
 
     private static AppendResult append(Volume volume, long key) throws IOException {
-        NeedleDraft draft = NeedleDraft.of(new NeedleKey(key), new Cookie(1)).data(ByteBuffer.wrap(new byte[] {1, 2})).build();
+        NeedleDraft draft = NeedleDraft.of(new NeedleKey(key), new Cookie(1))
+                .data(ByteBuffer.wrap(new byte[] {1, 2}))
+                .build();
         return volume.append(draft, Durability.PROCESS_DEATH);
     }
 
@@ -165,14 +172,18 @@ class StoreDirectoriesTest {
         put(serving, 33);
         store.close();
         store = open(options(ONE), options(TWO));
-        assertThat(holds(store.volume(ID).orElseThrow(), 11)).as("the other duplicate is served now").isTrue();
+        assertThat(holds(store.volume(ID).orElseThrow(), 11))
+                .as("the other duplicate is served now")
+                .isTrue();
         assertThat(store.allocate(spec(1, DiskType.HDD))).isInstanceOf(AllocateResult.AlreadyMounted.class);
 
         assertThat(store.unmount(ID)).isTrue();
         assertThat(store.volume(ID)).isEmpty();
         assertThat(store.report().directories()).allMatch(directory -> directory.volumes() == 0);
-        assertThat(store.allocate(spec(1, DiskType.HDD))).isInstanceOfSatisfying(AllocateResult.Conflict.class,
-                taken -> assertThat(taken.reason()).contains("multiple directories", "1"));
+        assertThat(store.allocate(spec(1, DiskType.HDD)))
+                .isInstanceOfSatisfying(
+                        AllocateResult.Conflict.class,
+                        taken -> assertThat(taken.reason()).contains("multiple directories", "1"));
         assertThat(disk.exists(ONE.resolve("1.dat"))).isTrue();
         assertThat(disk.exists(TWO.resolve("1.dat"))).isTrue();
         store.close();
@@ -180,7 +191,8 @@ class StoreDirectoriesTest {
         store = open(options(ONE), options(TWO));
         assertThat(store.delete(ID, false)).isInstanceOf(DeleteVolumeResult.Deleted.class);
         assertThat(store.volume(ID)).isEmpty();
-        for (Path directory : List.of(ONE, TWO)) assertThat(disk.list(directory)).noneMatch(name -> name.startsWith("1."));
+        for (Path directory : List.of(ONE, TWO))
+            assertThat(disk.list(directory)).noneMatch(name -> name.startsWith("1."));
         store.close();
         store = open(options(ONE), options(TWO));
         assertThat(store.volumes()).isEmpty();
@@ -192,14 +204,28 @@ class StoreDirectoriesTest {
         // The HDD directory is always the emptiest.
         for (int id = 1; id <= 4; id++) {
             Path expected = id % 2 == 1 ? TWO : THREE;
-            assertThat(allocate(store, id, SSD).files().dataDirectory()).as("volume %d", id).isEqualTo(expected);
+            assertThat(allocate(store, id, SSD).files().dataDirectory())
+                    .as("volume %d", id)
+                    .isEqualTo(expected);
         }
-        assertThat(store.allocate(spec(5, SSD))).isInstanceOfSatisfying(AllocateResult.NoSpace.class, none ->
-                assertThat(none.detail()).contains("/one has disk type hdd, but ssd was requested", "/two is at its limit of 2", "/three is at its limit of 2"));
-        assertThat(store.allocate(spec(5, NVME))).isInstanceOfSatisfying(AllocateResult.NoSpace.class, none ->
-                assertThat(none.detail()).contains("/one has disk type hdd, but nvme was requested", "/two has disk type ssd, but nvme was requested"));
+        assertThat(store.allocate(spec(5, SSD)))
+                .isInstanceOfSatisfying(
+                        AllocateResult.NoSpace.class,
+                        none -> assertThat(none.detail())
+                                .contains(
+                                        "/one has disk type hdd, but ssd was requested",
+                                        "/two is at its limit of 2",
+                                        "/three is at its limit of 2"));
+        assertThat(store.allocate(spec(5, NVME)))
+                .isInstanceOfSatisfying(
+                        AllocateResult.NoSpace.class,
+                        none -> assertThat(none.detail())
+                                .contains(
+                                        "/one has disk type hdd, but nvme was requested",
+                                        "/two has disk type ssd, but nvme was requested"));
         assertThat(allocate(store, 5, DiskType.HDD).files().dataDirectory()).isEqualTo(ONE);
-        assertThat(store.report().volumes()).extracting(VolumeReport::diskType)
+        assertThat(store.report().volumes())
+                .extracting(VolumeReport::diskType)
                 .containsExactly(SSD, SSD, SSD, SSD, DiskType.HDD);
     }
 
@@ -217,7 +243,9 @@ class StoreDirectoriesTest {
         delete(volume, 11);
         assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
         assertThat(vacuum.commit(volume)).isInstanceOf(CommitResult.Committed.class);
-        assertThat(bytes(ONE.resolve("1.idx"))).as("the index stays in the data directory").hasSize(16);
+        assertThat(bytes(ONE.resolve("1.idx")))
+                .as("the index stays in the data directory")
+                .hasSize(16);
         // A new index file goes to the configured directory.
         put(allocate(store, 2, DiskType.HDD), 33);
         assertThat(disk.list(INDEX)).containsExactly("2.idx");
@@ -243,7 +271,9 @@ class StoreDirectoriesTest {
             disk.delete(directory.resolve("1.vif"));
             store = open(disk, index, options(directory));
             assertThat(store.report().directories().getFirst().rejected()).isEmpty();
-            assertThat(holds(store.volume(ID).orElseThrow(), 11)).as("%s", index).isTrue();
+            assertThat(holds(store.volume(ID).orElseThrow(), 11))
+                    .as("%s", index)
+                    .isTrue();
             assertThat(bytes(directory.resolve("1.vif"))).as("%s", index).isEqualTo(vif);
             store.close();
         }
@@ -255,7 +285,8 @@ class StoreDirectoriesTest {
         byte[] dat = bytes(ONE.resolve("1.dat"));
         byte[] idx = bytes(ONE.resolve("1.idx"));
         for (boolean reported : new boolean[] {true, false}) {
-            Store store = open(new UnwritableFileDisk(disk, ONE.resolve("1.dat"), reported), Optional.empty(), options(ONE));
+            Store store =
+                    open(new UnwritableFileDisk(disk, ONE.resolve("1.dat"), reported), Optional.empty(), options(ONE));
             Volume volume = store.volume(ID).orElseThrow();
             String reason = volume.readOnly().writeRejection().orElseThrow();
             assertThat(reason).contains("/one/1.dat is not writable by this process");
@@ -275,17 +306,22 @@ class StoreDirectoriesTest {
         disk.delete(ONE.resolve("1.idx"));
         Store store = open(new UnwritableFileDisk(disk, ONE.resolve("1.dat"), true), Optional.empty(), options(ONE));
         assertThat(store.volumes()).isEmpty();
-        assertThat(store.report().directories().getFirst().rejected()).singleElement().asString()
+        assertThat(store.report().directories().getFirst().rejected())
+                .singleElement()
+                .asString()
                 .contains("/one/1.idx is missing", "make it writable");
         store.close();
         store = open(options(ONE));
-        assertThat(holds(store.volume(ID).orElseThrow(), 11)).as("the index is rebuilt").isTrue();
+        assertThat(holds(store.volume(ID).orElseThrow(), 11))
+                .as("the index is rebuilt")
+                .isTrue();
         put(store.volume(ID).orElseThrow(), 22);
     }
 
     @Test
     void rejectsWritesButAllowsDeletesBelowMinFreeSpace() throws IOException {
-        DataDirectoryOptions options = new DataDirectoryOptions(ONE, DiskType.HDD, 8, new MinFreeSpace(0, 100_000), List.of());
+        DataDirectoryOptions options =
+                new DataDirectoryOptions(ONE, DiskType.HDD, 8, new MinFreeSpace(0, 100_000), List.of());
         Store store = open(options);
         Volume volume = allocate(store, 1, DiskType.HDD);
         put(volume, 11);
@@ -293,15 +329,20 @@ class StoreDirectoriesTest {
             filler.write(ByteBuffer.allocate(950_000), 0);
             store.checkSpace();
             AppendResult rejected = append(volume, 22);
-            assertThat(rejected).isInstanceOfSatisfying(AppendResult.ReadOnly.class, why ->
-                    assertThat(why.reason()).contains("/one", "bytes free", "minimum of 100000 bytes"));
+            assertThat(rejected)
+                    .isInstanceOfSatisfying(
+                            AppendResult.ReadOnly.class,
+                            why -> assertThat(why.reason()).contains("/one", "bytes free", "minimum of 100000 bytes"));
             assertThat(append(volume, 11)).as("overwrites are rejected too").isEqualTo(rejected);
             assertThat(holds(volume, 22)).isFalse();
             assertThat(holds(volume, 11)).isTrue();
             assertThat(store.report().volumes().getFirst().readOnly()).isTrue();
             assertThat(delete(volume, 11)).isInstanceOf(DeleteResult.Deleted.class);
-            assertThat(store.allocate(spec(2, DiskType.HDD))).isInstanceOfSatisfying(AllocateResult.NoSpace.class,
-                    none -> assertThat(none.detail()).contains("/one fell below its minimum free space of 100000 bytes"));
+            assertThat(store.allocate(spec(2, DiskType.HDD)))
+                    .isInstanceOfSatisfying(
+                            AllocateResult.NoSpace.class,
+                            none -> assertThat(none.detail())
+                                    .contains("/one fell below its minimum free space of 100000 bytes"));
             store.close();
 
             Store again = open(options);
@@ -309,10 +350,13 @@ class StoreDirectoriesTest {
             assertThat(append(volume, 22)).as("also checked at startup").isInstanceOf(AppendResult.ReadOnly.class);
             filler.truncate(893_000);
             again.checkSpace();
-            assertThat(append(volume, 22)).as("only slightly above the minimum, which would soon be hit again")
+            assertThat(append(volume, 22))
+                    .as("only slightly above the minimum, which would soon be hit again")
                     .isInstanceOf(AppendResult.ReadOnly.class);
             filler.truncate(850_000);
-            assertThat(append(volume, 22)).as("free space has not been rechecked yet").isInstanceOf(AppendResult.ReadOnly.class);
+            assertThat(append(volume, 22))
+                    .as("free space has not been rechecked yet")
+                    .isInstanceOf(AppendResult.ReadOnly.class);
             again.checkSpace();
             put(volume, 22);
             allocate(again, 2, DiskType.HDD);

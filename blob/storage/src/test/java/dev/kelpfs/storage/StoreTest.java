@@ -77,7 +77,8 @@ class StoreTest {
     }
 
     private static NewVolume spec(int id, String collection, Ttl ttl) {
-        return new NewVolume(new VolumeId(id), new CollectionName(collection), ReplicaPlacement.SINGLE, ttl, DiskType.HDD, 0);
+        return new NewVolume(
+                new VolumeId(id), new CollectionName(collection), ReplicaPlacement.SINGLE, ttl, DiskType.HDD, 0);
     }
 
     private Volume allocate(int id) throws IOException {
@@ -94,8 +95,10 @@ class StoreTest {
     }
 
     private static NeedleDraft draft(long key, long modifiedEpochSeconds) {
-        return NeedleDraft.of(new NeedleKey(key), new Cookie(1)).data(ByteBuffer.wrap(new byte[] {1, 2}))
-                .lastModified(modifiedEpochSeconds).build();
+        return NeedleDraft.of(new NeedleKey(key), new Cookie(1))
+                .data(ByteBuffer.wrap(new byte[] {1, 2}))
+                .lastModified(modifiedEpochSeconds)
+                .build();
     }
 
     @Test
@@ -104,13 +107,19 @@ class StoreTest {
             Path expected = id % 2 == 1 ? ONE : TWO;
             assertThat(allocate(id).files().dataDirectory()).isEqualTo(expected);
         }
-        assertThat(store.allocate(spec(7, "", Ttl.NONE))).isInstanceOfSatisfying(AllocateResult.NoSpace.class,
-                rejection -> assertThat(rejection.detail()).contains("/one is at its limit of 3").contains("/two is at its limit of 3"));
+        assertThat(store.allocate(spec(7, "", Ttl.NONE)))
+                .isInstanceOfSatisfying(
+                        AllocateResult.NoSpace.class,
+                        rejection -> assertThat(rejection.detail())
+                                .contains("/one is at its limit of 3")
+                                .contains("/two is at its limit of 3"));
         assertThat(store.allocate(spec(3, "x", Ttl.NONE))).isInstanceOf(AllocateResult.AlreadyMounted.class);
-        NewVolume onSsd = new NewVolume(new VolumeId(9), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE,
-                new DiskType("ssd"), 0);
-        assertThat(store.allocate(onSsd)).isInstanceOfSatisfying(AllocateResult.NoSpace.class,
-                rejection -> assertThat(rejection.detail()).contains("disk type hdd, but ssd was requested"));
+        NewVolume onSsd = new NewVolume(
+                new VolumeId(9), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, new DiskType("ssd"), 0);
+        assertThat(store.allocate(onSsd))
+                .isInstanceOfSatisfying(
+                        AllocateResult.NoSpace.class,
+                        rejection -> assertThat(rejection.detail()).contains("disk type hdd, but ssd was requested"));
     }
 
     @Test
@@ -140,19 +149,26 @@ class StoreTest {
 
     @Test
     void directoriesKeepTheirIdentity() throws Exception {
-        List<String> uuids = store.report().directories().stream().map(DirectoryReport::uuid).toList();
+        List<String> uuids =
+                store.report().directories().stream().map(DirectoryReport::uuid).toList();
         assertThat(uuids).doesNotHaveDuplicates().allMatch(uuid -> uuid.length() == 36);
         assertThat(disk.size(ONE.resolve("vol_dir.uuid"))).isEqualTo(36);
         store.close();
         store = open(options(ONE, 3), options(TWO, 3));
-        assertThat(store.report().directories().stream().map(DirectoryReport::uuid).toList()).isEqualTo(uuids);
+        assertThat(store.report().directories().stream()
+                        .map(DirectoryReport::uuid)
+                        .toList())
+                .isEqualTo(uuids);
     }
 
     @Test
     void directoryCannotBeOpenedTwice() {
-        assertThatThrownBy(() -> open(options(ONE, 3))).isInstanceOf(LockHeldException.class)
+        assertThatThrownBy(() -> open(options(ONE, 3)))
+                .isInstanceOf(LockHeldException.class)
                 .hasMessageContaining("process " + ProcessHandle.current().pid());
-        assertThatThrownBy(() -> open(options(Path.of("/none"), 3))).hasMessageContaining("/none").hasMessageContaining("create");
+        assertThatThrownBy(() -> open(options(Path.of("/none"), 3)))
+                .hasMessageContaining("/none")
+                .hasMessageContaining("create");
     }
 
     @Test
@@ -194,7 +210,8 @@ class StoreTest {
         store.allocate(spec(1, "a", Ttl.NONE));
         store.allocate(spec(2, "b", Ttl.NONE));
         store.allocate(spec(3, "a", Ttl.NONE));
-        assertThat(store.deleteCollection(new CollectionName("a"))).containsExactlyInAnyOrder(new VolumeId(1), new VolumeId(3));
+        assertThat(store.deleteCollection(new CollectionName("a")))
+                .containsExactlyInAnyOrder(new VolumeId(1), new VolumeId(3));
         assertThat(store.volumes()).extracting(Volume::id).containsExactly(new VolumeId(2));
     }
 
@@ -212,12 +229,13 @@ class StoreTest {
         touch(ONE.resolve("notes_x.idx"), "");
         store = open(options(ONE, 3), options(TWO, 3));
         assertThat(store.volumes()).extracting(Volume::id).containsExactly(new VolumeId(1));
-        assertThat(store.report().directories().getFirst().rejected()).satisfiesExactlyInAnyOrder(
-                text -> assertThat(text).startsWith("5: ").contains("erasure-coded"),
-                text -> assertThat(text).startsWith("8: ").contains("erasure-coded"),
-                text -> assertThat(text).startsWith("9: ").contains("remote tier"),
-                text -> assertThat(text).startsWith("10: ").contains("5-byte offsets (large-disk build)"),
-                text -> assertThat(text).startsWith("6: ").contains("too short for a superblock"));
+        assertThat(store.report().directories().getFirst().rejected())
+                .satisfiesExactlyInAnyOrder(
+                        text -> assertThat(text).startsWith("5: ").contains("erasure-coded"),
+                        text -> assertThat(text).startsWith("8: ").contains("erasure-coded"),
+                        text -> assertThat(text).startsWith("9: ").contains("remote tier"),
+                        text -> assertThat(text).startsWith("10: ").contains("5-byte offsets (large-disk build)"),
+                        text -> assertThat(text).startsWith("6: ").contains("too short for a superblock"));
     }
 
     /** The remaining files are still needed: for a tiered volume, they record where its data is stored. */
@@ -240,14 +258,18 @@ class StoreTest {
         Map<Path, byte[]> before = disk.snapshot();
         store = open(options(ONE, 30), options(TWO, 30));
         for (int id = 1; id <= 9; id++) {
-            assertThat(store.allocate(spec(id, "", Ttl.NONE))).as("volume %d", id)
-                    .isInstanceOfSatisfying(AllocateResult.Conflict.class, taken -> assertThat(taken.reason()).contains("/"));
+            assertThat(store.allocate(spec(id, "", Ttl.NONE)))
+                    .as("volume %d", id)
+                    .isInstanceOfSatisfying(
+                            AllocateResult.Conflict.class,
+                            taken -> assertThat(taken.reason()).contains("/"));
         }
         assertThat(store.report().taken()).extracting(VolumeId::bits).contains(1, 2, 3, 4, 6, 7, 8);
         assertThat(store.volumes()).isEmpty();
         allocate(10);
         store.close();
-        before.forEach((path, bytes) -> assertThat(disk.snapshot().get(path)).as("%s", path).isEqualTo(bytes));
+        before.forEach((path, bytes) ->
+                assertThat(disk.snapshot().get(path)).as("%s", path).isEqualTo(bytes));
         assertThat(disk.list(ONE)).doesNotContain("1.dat", "3.dat", "3.idx");
         store = open(options(ONE, 30), options(TWO, 30));
     }
@@ -256,8 +278,10 @@ class StoreTest {
     void idsOfUnmountedVolumesAreNotReused() throws Exception {
         put(allocate(1), 11);
         store.unmount(new VolumeId(1));
-        assertThat(store.allocate(spec(1, "pics", Ttl.NONE))).isInstanceOfSatisfying(AllocateResult.Conflict.class,
-                taken -> assertThat(taken.reason()).contains("/one").contains("mount"));
+        assertThat(store.allocate(spec(1, "pics", Ttl.NONE)))
+                .isInstanceOfSatisfying(
+                        AllocateResult.Conflict.class,
+                        taken -> assertThat(taken.reason()).contains("/one").contains("mount"));
         assertThat(allocate(1).find(new NeedleKey(11))).isInstanceOf(FindResult.Hit.class);
         store.unmount(new VolumeId(1));
         allocate(2);
@@ -284,7 +308,9 @@ class StoreTest {
                 replace(path, bad);
                 store = open(options(ONE, 3), options(TWO, 3));
                 Volume other = store.volume(new VolumeId(3)).orElseThrow();
-                assertThat(other.readOnly().reasons()).as("byte %d of %s", at, name).isEmpty();
+                assertThat(other.readOnly().reasons())
+                        .as("byte %d of %s", at, name)
+                        .isEmpty();
                 assertThat(other.find(new NeedleKey(33))).isInstanceOf(FindResult.Hit.class);
                 put(other, 34);
                 store.close();
@@ -312,7 +338,8 @@ class StoreTest {
             assertThat(volume.readOnly().has(ReadOnlyCause.DISK_LOW)).isTrue();
             assertThat(volume.readOnly().deleteRejection()).isEmpty();
             assertThat(store.allocate(spec(2, "", Ttl.NONE))).isInstanceOf(AllocateResult.NoSpace.class);
-            assertThat(store.report().directories().getFirst().effectiveMaxVolumes()).isEqualTo(1);
+            assertThat(store.report().directories().getFirst().effectiveMaxVolumes())
+                    .isEqualTo(1);
             filler.truncate(0);
         }
         store.checkSpace();
@@ -324,7 +351,8 @@ class StoreTest {
         store.close();
         store = open(options(ONE, 0));
         store.volumeSizeLimit(100_000, false);
-        assertThat(store.report().directories().getFirst().effectiveMaxVolumes()).isEqualTo(9);
+        assertThat(store.report().directories().getFirst().effectiveMaxVolumes())
+                .isEqualTo(9);
         for (int id = 1; id <= 9; id++) allocate(id);
         assertThat(store.allocate(spec(10, "", Ttl.NONE))).isInstanceOf(AllocateResult.NoSpace.class);
     }
@@ -364,7 +392,8 @@ class StoreTest {
         put(volume, 1);
         put(volume, 2);
         now.updateAndGet(instant -> instant.plus(Duration.ofMinutes(25)));
-        assertThat(volume.delete(new NeedleKey(1), Optional.empty(), Durability.PROCESS_DEATH)).isInstanceOf(DeleteResult.Deleted.class);
+        assertThat(volume.delete(new NeedleKey(1), Optional.empty(), Durability.PROCESS_DEATH))
+                .isInstanceOf(DeleteResult.Deleted.class);
         store.close();
         store = open(options(ONE, 3), options(TWO, 3));
         store.volumeSizeLimit(1_000_000, false);
@@ -386,7 +415,9 @@ class StoreTest {
     }
 
     private int maxVolumes() {
-        return store.report().directories().stream().mapToInt(DirectoryReport::effectiveMaxVolumes).sum();
+        return store.report().directories().stream()
+                .mapToInt(DirectoryReport::effectiveMaxVolumes)
+                .sum();
     }
 
     @Test
@@ -408,7 +439,8 @@ class StoreTest {
                 }
             });
             AtomicLong seen = new AtomicLong();
-            while (!volume.unmountIf(numbers -> seen.updateAndGet(unused -> numbers.files()) >= 200)) Thread.onSpinWait();
+            while (!volume.unmountIf(numbers -> seen.updateAndGet(unused -> numbers.files()) >= 200))
+                Thread.onSpinWait();
             assertThat(stored.get(60, TimeUnit.SECONDS).longValue()).isEqualTo(seen.get());
         }
     }
@@ -424,8 +456,10 @@ class StoreTest {
         disk.rename(ONE.resolve("3.idx"), ONE.resolve("3.cpx"));
         touch(ONE.resolve("3.cpc"), "");
         store = open(options(ONE, 3), options(TWO, 3));
-        assertThat(store.volume(new VolumeId(1)).orElseThrow().find(new NeedleKey(11))).isInstanceOf(FindResult.Hit.class);
-        assertThat(store.volume(new VolumeId(3)).orElseThrow().find(new NeedleKey(33))).isInstanceOf(FindResult.Hit.class);
+        assertThat(store.volume(new VolumeId(1)).orElseThrow().find(new NeedleKey(11)))
+                .isInstanceOf(FindResult.Hit.class);
+        assertThat(store.volume(new VolumeId(3)).orElseThrow().find(new NeedleKey(33)))
+                .isInstanceOf(FindResult.Hit.class);
         assertThat(disk.list(ONE)).noneMatch(name -> name.contains(".cp"));
     }
 
@@ -443,14 +477,20 @@ class StoreTest {
     void usesSeparateIndexDirectory() throws Exception {
         store.close();
         StoreOptions options = new StoreOptions(
-                List.of(options(ONE, 3)), Optional.of(Path.of("/index")), 4, 1024, Durability.PROCESS_DEATH, Duration.ZERO);
+                List.of(options(ONE, 3)),
+                Optional.of(Path.of("/index")),
+                4,
+                1024,
+                Durability.PROCESS_DEATH,
+                Duration.ZERO);
         store = Store.open(options, environment);
         put(allocate(1), 11);
         assertThat(disk.exists(Path.of("/index/1.idx"))).isTrue();
         assertThat(disk.exists(ONE.resolve("1.idx"))).isFalse();
         store.close();
         store = Store.open(options, environment);
-        assertThat(store.volume(new VolumeId(1)).orElseThrow().find(new NeedleKey(11))).isInstanceOf(FindResult.Hit.class);
+        assertThat(store.volume(new VolumeId(1)).orElseThrow().find(new NeedleKey(11)))
+                .isInstanceOf(FindResult.Hit.class);
     }
 
     private void touch(Path path, String text) throws IOException {

@@ -26,7 +26,8 @@ final class UnwritableFileDisk extends ForwardingDisk {
 
     @Override
     public DiskFile open(Path path, Open mode) throws IOException {
-        if (!readOnlyMode && path.equals(unwritable) && mode != Open.READ) throw new AccessDeniedException(path.toString());
+        if (!readOnlyMode && path.equals(unwritable) && mode != Open.READ)
+            throw new AccessDeniedException(path.toString());
         return super.open(path, mode);
     }
 

@@ -47,29 +47,33 @@ class VanishedDataTest {
     private Path index = DATA;
 
     private Store open() throws IOException {
-        StoreEnvironment environment = new StoreEnvironment(
-                disk, InstantSource.fixed(NOW), Ticker.system(), new SplittableRandom(1));
-        DataDirectoryOptions directory = new DataDirectoryOptions(
-                DATA, DiskType.HDD, 8, MinFreeSpace.DEFAULT, List.of());
+        StoreEnvironment environment =
+                new StoreEnvironment(disk, InstantSource.fixed(NOW), Ticker.system(), new SplittableRandom(1));
+        DataDirectoryOptions directory =
+                new DataDirectoryOptions(DATA, DiskType.HDD, 8, MinFreeSpace.DEFAULT, List.of());
         Optional<Path> elsewhere = index.equals(DATA) ? Optional.empty() : Optional.of(index);
-        return Store.open(new StoreOptions(
-                List.of(directory), elsewhere, 4, 1024, Durability.PROCESS_DEATH, Duration.ZERO), environment);
+        return Store.open(
+                new StoreOptions(List.of(directory), elsewhere, 4, 1024, Durability.PROCESS_DEATH, Duration.ZERO),
+                environment);
     }
 
     private static NewVolume spec(int id) {
-        return new NewVolume(new VolumeId(id), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE,
-                DiskType.HDD, 0);
+        return new NewVolume(
+                new VolumeId(id), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
     }
 
     private static AppendResult put(Volume volume, long key) throws IOException {
-        return volume.append(NeedleDraft.of(new NeedleKey(key), new Cookie(1)).data(ByteBuffer.wrap(new byte[] {1, 2})).build(),
+        return volume.append(
+                NeedleDraft.of(new NeedleKey(key), new Cookie(1))
+                        .data(ByteBuffer.wrap(new byte[] {1, 2}))
+                        .build(),
                 Durability.PROCESS_DEATH);
     }
 
     private byte[] readAndDelete(Path path) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ)) {
             ByteBuffer all = ByteBuffer.allocate((int) file.size());
-            while (all.hasRemaining() && file.read(all, all.position()) > 0) { }
+            while (all.hasRemaining() && file.read(all, all.position()) > 0) {}
             disk.delete(path);
             return all.array();
         }
@@ -89,8 +93,11 @@ class VanishedDataTest {
             assertThat(store.report().withheld()).containsExactly(ID);
             assertThat(store.report().volumes()).extracting(VolumeReport::id).containsExactly(other.id());
             assertThat(volume.readOnly().reasons()).containsOnlyKeys(ReadOnlyCause.VANISHED);
-            assertThat(put(volume, 2)).isInstanceOfSatisfying(AppendResult.ReadOnly.class,
-                    rejection -> assertThat(rejection.reason()).contains("/one/1.dat has disappeared", "restart the server"));
+            assertThat(put(volume, 2))
+                    .isInstanceOfSatisfying(
+                            AppendResult.ReadOnly.class,
+                            rejection -> assertThat(rejection.reason())
+                                    .contains("/one/1.dat has disappeared", "restart the server"));
             assertThat(new Vacuum(() -> 0, _ -> {}).compact(volume, CompactOptions.DEFAULT, _ -> {}))
                     .isInstanceOf(CompactResult.Rejected.class);
             assertThat(put(other, 2)).isInstanceOf(AppendResult.Stored.class);
@@ -117,8 +124,10 @@ class VanishedDataTest {
             }
             store.checkPresence();
             assertThat(store.checkPresence()).isTrue();
-            assertThat(put(volume, 2)).isInstanceOfSatisfying(AppendResult.ReadOnly.class,
-                    rejection -> assertThat(rejection.reason()).contains("was replaced while in use"));
+            assertThat(put(volume, 2))
+                    .isInstanceOfSatisfying(
+                            AppendResult.ReadOnly.class,
+                            rejection -> assertThat(rejection.reason()).contains("was replaced while in use"));
         }
     }
 
@@ -147,7 +156,8 @@ class VanishedDataTest {
             put(volume, 1);
             store.checkPresence();
             Vacuum vacuum = new Vacuum(() -> 0, _ -> {});
-            assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
+            assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, _ -> {}))
+                    .isInstanceOf(CompactResult.Compacted.class);
             vacuum.commit(volume);
             for (int i = 0; i < 3; i++) assertThat(store.checkPresence()).isFalse();
             assertThat(put(volume, 2)).isInstanceOf(AppendResult.Stored.class);
@@ -167,7 +177,9 @@ class VanishedDataTest {
         List<String> rows = disk.list(index);
         try (Store store = open()) {
             assertThat(store.volume(ID)).isEmpty();
-            assertThat(store.report().directories().getFirst().rejected()).singleElement().asString()
+            assertThat(store.report().directories().getFirst().rejected())
+                    .singleElement()
+                    .asString()
                     .contains("1.idx is not empty, but /one/1.dat is missing", "mount its disk or restore it");
             assertThat(store.report().taken()).containsExactly(ID);
             assertThat(store.allocate(spec(1))).isInstanceOf(AllocateResult.Conflict.class);
@@ -179,7 +191,8 @@ class VanishedDataTest {
         }
         try (Store store = open()) {
             Volume volume = store.volume(ID).orElseThrow();
-            assertThat(volume.find(new NeedleKey(1))).isInstanceOfSatisfying(FindResult.Hit.class, FindResult.Hit::close);
+            assertThat(volume.find(new NeedleKey(1)))
+                    .isInstanceOfSatisfying(FindResult.Hit.class, FindResult.Hit::close);
         }
     }
 }

@@ -18,7 +18,8 @@ public record DataDirectorySettings(Path path, DiskType diskType, int maxVolumes
     public DataDirectorySettings {
         tags = List.copyOf(tags);
         if (maxVolumes < 0) {
-            throw new IllegalArgumentException("max volume count for " + path + " must not be negative, got " + maxVolumes);
+            throw new IllegalArgumentException(
+                    "max volume count for " + path + " must not be negative, got " + maxVolumes);
         }
     }
 
@@ -42,7 +43,8 @@ public record DataDirectorySettings(Path path, DiskType diskType, int maxVolumes
 
         public MinFree {
             if (!(percent >= 0 && percent <= 100)) {
-                throw new IllegalArgumentException("minimum free space must be between 0 and 100 percent, got " + percent);
+                throw new IllegalArgumentException(
+                        "minimum free space must be between 0 and 100 percent, got " + percent);
             }
             if (bytes < 0) throw new IllegalArgumentException("minimum free space must not be negative, got " + bytes);
         }

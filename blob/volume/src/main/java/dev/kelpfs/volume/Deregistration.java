@@ -51,7 +51,8 @@ final class Deregistration implements AutoCloseable {
     private void awaitQuiet() throws InterruptedException {
         long quietSinceNanos = ticker.nanos();
         long seen = requests.getAsLong();
-        while (ticker.since(deregisteredNanos).compareTo(drainTimeout) < 0 && ticker.since(quietSinceNanos).compareTo(QUIET_PERIOD) < 0) {
+        while (ticker.since(deregisteredNanos).compareTo(drainTimeout) < 0
+                && ticker.since(quietSinceNanos).compareTo(QUIET_PERIOD) < 0) {
             ticker.sleep(POLL_INTERVAL);
             long now = requests.getAsLong();
             if (now != seen) quietSinceNanos = ticker.nanos();

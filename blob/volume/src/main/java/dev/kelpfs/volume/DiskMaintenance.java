@@ -20,6 +20,7 @@ final class DiskMaintenance implements AutoCloseable {
     private static final int PERIODS_PER_VACUUM = 12;
     /** The masters detect missing volumes a few seconds after the server connects. */
     private static final int MISSING_CHECK_PERIOD = 2;
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final Store store;
@@ -38,8 +39,13 @@ final class DiskMaintenance implements AutoCloseable {
         this.volumesChanged = volumesChanged;
         this.missing = missing;
         this.fullDisks = fullDisks;
-        this.task = new PeriodicTask("disk check", Thread.ofPlatform().name("kelp-housekeeping").daemon().factory(),
-                ticker, PERIOD, this::check).withoutInterrupts();
+        this.task = new PeriodicTask(
+                        "disk check",
+                        Thread.ofPlatform().name("kelp-housekeeping").daemon().factory(),
+                        ticker,
+                        PERIOD,
+                        this::check)
+                .withoutInterrupts();
     }
 
     /**
@@ -69,7 +75,8 @@ final class DiskMaintenance implements AutoCloseable {
         checkVolumes();
         if (period == MISSING_CHECK_PERIOD) missing.check();
         if (period == PERIODS_PER_VACUUM && vacuumThread.filter(Thread::isAlive).isEmpty() && fullDisks.isNeeded()) {
-            vacuumThread = Optional.of(Thread.ofPlatform().name("kelp-full-disk").daemon().start(() -> fullDisks.run(task::isClosed)));
+            vacuumThread = Optional.of(
+                    Thread.ofPlatform().name("kelp-full-disk").daemon().start(() -> fullDisks.run(task::isClosed)));
         }
     }
 

@@ -52,8 +52,11 @@ final class FullDiskVacuum {
      * @param stopping polled to detect shutdown
      */
     void run(BooleanSupplier stopping) {
-        List<Volume> waiting = store.volumes().stream().filter(FullDiskVacuum::needsSpace)
-                .sorted(Comparator.comparingDouble(volume -> volume.numbers().datBytes() * (1 - volume.numbers().garbageRatio()))).toList();
+        List<Volume> waiting = store.volumes().stream()
+                .filter(FullDiskVacuum::needsSpace)
+                .sorted(Comparator.comparingDouble(volume ->
+                        volume.numbers().datBytes() * (1 - volume.numbers().garbageRatio())))
+                .toList();
         for (Volume volume : waiting) {
             if (stopping.getAsBoolean()) return;
             try {
@@ -80,14 +83,18 @@ final class FullDiskVacuum {
             }
         });
         if (compacted instanceof CompactResult.NoSpace(var detail)) {
-            LOG.warn("cannot reclaim the space of deleted files in {}: {}; move a volume to another server", volume, detail);
+            LOG.warn(
+                    "cannot reclaim the space of deleted files in {}: {}; move a volume to another server",
+                    volume,
+                    detail);
             return false;
         }
         if (!(compacted instanceof CompactResult.Compacted)) {
             LOG.debug("skipped vacuum of {} on a full disk: {}", volume, compacted);
             return false;
         }
-        if (!stopping.getAsBoolean() && vacuum.commit(volume) instanceof CommitResult.Committed(var _, long datBytes, var _)) {
+        if (!stopping.getAsBoolean()
+                && vacuum.commit(volume) instanceof CommitResult.Committed(var _, long datBytes, var _)) {
             LOG.info("vacuumed {} because its disk is full; new size is {} bytes", volume, datBytes);
             return true;
         }

@@ -20,25 +20,46 @@ import java.time.Duration;
  * @param backgroundScrubBytesPerSecond read rate of the periodic background scrub; 0 disables it
  */
 public record Limits(
-        long fileBytes, long concurrentUploadBytes, long concurrentDownloadBytes, Duration uploadWait, Duration downloadWait,
-        Duration idle, long bodyMemoryBytes, long imageMemoryBytes, long manifestMemoryBytes, long vacuumBytesPerSecond,
-        long scrubBytesPerSecond, long backgroundScrubBytesPerSecond) {
+        long fileBytes,
+        long concurrentUploadBytes,
+        long concurrentDownloadBytes,
+        Duration uploadWait,
+        Duration downloadWait,
+        Duration idle,
+        long bodyMemoryBytes,
+        long imageMemoryBytes,
+        long manifestMemoryBytes,
+        long vacuumBytesPerSecond,
+        long scrubBytesPerSecond,
+        long backgroundScrubBytesPerSecond) {
     private static final long MIB = 1 << 20;
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
     /** Images may use a quarter of the heap, and manifests an eighth. */
     private static final int IMAGE_HEAP_FRACTION = 4;
+
     private static final int MANIFEST_HEAP_FRACTION = 8;
 
     public static final Limits DEFAULT = new Limits(
-            256 * MIB, 0, 0, Duration.ofSeconds(60), Duration.ofSeconds(60), Duration.ofSeconds(30), 256 * MIB,
-            HEAP_BYTES / IMAGE_HEAP_FRACTION, HEAP_BYTES / MANIFEST_HEAP_FRACTION, 0, 0, 5 * MIB);
+            256 * MIB,
+            0,
+            0,
+            Duration.ofSeconds(60),
+            Duration.ofSeconds(60),
+            Duration.ofSeconds(30),
+            256 * MIB,
+            HEAP_BYTES / IMAGE_HEAP_FRACTION,
+            HEAP_BYTES / MANIFEST_HEAP_FRACTION,
+            0,
+            0,
+            5 * MIB);
 
     /** A record's body length, which includes the metadata, is stored as a signed 32-bit number. */
     private static final long MAX_FILE_BYTES = Integer.MAX_VALUE - MIB;
 
     public Limits {
         if (fileBytes < 1 || fileBytes > MAX_FILE_BYTES) {
-            throw new IllegalArgumentException("file size limit must be between 1 and " + MAX_FILE_BYTES + " bytes, got " + fileBytes);
+            throw new IllegalArgumentException(
+                    "file size limit must be between 1 and " + MAX_FILE_BYTES + " bytes, got " + fileBytes);
         }
         if (concurrentUploadBytes < 0 || concurrentDownloadBytes < 0) {
             throw new IllegalArgumentException("concurrent transfer limits must not be negative");
@@ -62,7 +83,17 @@ public record Limits(
 
     public Limits withFileBytes(long value) {
         return new Limits(
-                value, concurrentUploadBytes, concurrentDownloadBytes, uploadWait, downloadWait, idle, bodyMemoryBytes,
-                imageMemoryBytes, manifestMemoryBytes, vacuumBytesPerSecond, scrubBytesPerSecond, backgroundScrubBytesPerSecond);
+                value,
+                concurrentUploadBytes,
+                concurrentDownloadBytes,
+                uploadWait,
+                downloadWait,
+                idle,
+                bodyMemoryBytes,
+                imageMemoryBytes,
+                manifestMemoryBytes,
+                vacuumBytesPerSecond,
+                scrubBytesPerSecond,
+                backgroundScrubBytesPerSecond);
     }
 }

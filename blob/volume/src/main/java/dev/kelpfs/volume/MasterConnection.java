@@ -22,7 +22,7 @@ final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
     private volatile @Nullable HeartbeatLoop heartbeat;
 
     /** Called when a master accepts this server. Written once, before the heartbeat starts. */
-    private volatile Runnable onAccepted = () -> { };
+    private volatile Runnable onAccepted = () -> {};
 
     private volatile String self = "";
     private volatile boolean leaving;

@@ -44,22 +44,36 @@ final class MissingVolumes {
         if (leader.isEmpty()) return;
         String missing;
         try {
-            missing = MastersGrpc.newBlockingStub(channels.to(leader.get())).withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
-                    .health(HealthRequest.getDefaultInstance()).getIncompleteList().stream()
-                    .filter(server -> server.getServer().equals(self.get())).map(MissingVolumes::text).findFirst().orElse("");
+            missing = MastersGrpc.newBlockingStub(channels.to(leader.get()))
+                    .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
+                    .health(HealthRequest.getDefaultInstance())
+                    .getIncompleteList()
+                    .stream()
+                    .filter(server -> server.getServer().equals(self.get()))
+                    .map(MissingVolumes::text)
+                    .findFirst()
+                    .orElse("");
         } catch (StatusRuntimeException unknown) {
             return;
         }
         if (missing.equals(warned)) return;
         if (missing.isEmpty()) LOG.info("all missing volumes have been resolved");
-        else LOG.warn("this server is missing {}: never deleted, but not present in any data directory. If a disk is not" + " mounted, mount it and restart this server. If the data is permanently lost, run cluster.forget" + " -missing -node={}", missing, self.get());
+        else
+            LOG.warn(
+                    "this server is missing {}: never deleted, but not present in any data directory. If a disk is not"
+                            + " mounted, mount it and restart this server. If the data is permanently lost, run cluster.forget"
+                            + " -missing -node={}",
+                    missing,
+                    self.get());
         warned = missing;
     }
 
     private static String text(IncompleteServer server) {
         int more = server.getVolumesInAll() - server.getVolumesCount();
         return (server.getVolumesInAll() == 1 ? "volume " : "volumes ")
-                + server.getVolumesList().stream().map(Integer::toUnsignedString).collect(Collectors.joining(", "))
+                + server.getVolumesList().stream()
+                        .map(Integer::toUnsignedString)
+                        .collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 }

@@ -23,10 +23,14 @@ final class UsableDirectories {
         for (DataDirectorySettings directory : config.directories()) {
             DirectoryCheck.problem(disk, directory.path()).ifPresentOrElse(problems::add, () -> usable.add(directory));
         }
-        boolean hasStartedBefore = usable.stream().anyMatch(directory -> DirectoryCheck.wasUsed(disk, directory.path()));
+        boolean hasStartedBefore =
+                usable.stream().anyMatch(directory -> DirectoryCheck.wasUsed(disk, directory.path()));
         if (problems.isEmpty() || !hasStartedBefore) return config;
         for (String problem : problems) {
-            LOG.error("{}. Starting without this directory; its volumes are unavailable until it is fixed and the" + " server is restarted", problem);
+            LOG.error(
+                    "{}. Starting without this directory; its volumes are unavailable until it is fixed and the"
+                            + " server is restarted",
+                    problem);
         }
         return config.withDirectories(usable);
     }

@@ -26,6 +26,7 @@ public final class VolumeServer {
      * @throws IllegalArgumentException if a setting is invalid, such as a white list entry
      */
     public static Server start(VolumeServerConfig config, ServerEnvironment environment) throws IOException {
-        return Server.start("volume server", config.server(), environment, server -> new VolumeServerParts(config, server).start());
+        return Server.start(
+                "volume server", config.server(), environment, server -> new VolumeServerParts(config, server).start());
     }
 }

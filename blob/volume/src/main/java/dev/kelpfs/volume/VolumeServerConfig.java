@@ -47,7 +47,8 @@ public record VolumeServerConfig(
         masters = List.copyOf(masters);
         directories = List.copyOf(directories);
         if (directories.isEmpty()) {
-            throw new IllegalArgumentException("a volume server needs at least one data directory; specify one with -dir");
+            throw new IllegalArgumentException(
+                    "a volume server needs at least one data directory; specify one with -dir");
         }
         if (preStop.isNegative()) throw new IllegalArgumentException("preStop must not be negative, got " + preStop);
     }
@@ -58,9 +59,19 @@ public record VolumeServerConfig(
      */
     public static VolumeServerConfig defaults(String ip, List<DataDirectorySettings> directories) {
         return new VolumeServerConfig(
-                new ServerSettings(ip, Listeners.on(ip, DEFAULT_PORT)), OptionalInt.empty(), ServerIdentity.NONE,
-                List.of(ServerAddress.of("localhost", 9333)), directories, Optional.empty(), ReadMode.PROXY, Limits.DEFAULT, false,
-                Duration.ofSeconds(8), false, false, false);
+                new ServerSettings(ip, Listeners.on(ip, DEFAULT_PORT)),
+                OptionalInt.empty(),
+                ServerIdentity.NONE,
+                List.of(ServerAddress.of("localhost", 9333)),
+                directories,
+                Optional.empty(),
+                ReadMode.PROXY,
+                Limits.DEFAULT,
+                false,
+                Duration.ofSeconds(8),
+                false,
+                false,
+                false);
     }
 
     public VolumeServerConfig withListeners(Listeners value) {
@@ -73,84 +84,228 @@ public record VolumeServerConfig(
 
     public VolumeServerConfig withServer(ServerSettings value) {
         return new VolumeServerConfig(
-                value, publicPort, identity, masters, directories, indexDirectory, readMode, limits, statusPage, preStop, rotatesUploads,
-                syncsAlways, warmsUp);
+                value,
+                publicPort,
+                identity,
+                masters,
+                directories,
+                indexDirectory,
+                readMode,
+                limits,
+                statusPage,
+                preStop,
+                rotatesUploads,
+                syncsAlways,
+                warmsUp);
     }
 
     public VolumeServerConfig withPublicPort(OptionalInt value) {
         return new VolumeServerConfig(
-                server, value, identity, masters, directories, indexDirectory, readMode, limits, statusPage, preStop, rotatesUploads,
-                syncsAlways, warmsUp);
+                server,
+                value,
+                identity,
+                masters,
+                directories,
+                indexDirectory,
+                readMode,
+                limits,
+                statusPage,
+                preStop,
+                rotatesUploads,
+                syncsAlways,
+                warmsUp);
     }
 
     public VolumeServerConfig withIdentity(ServerIdentity value) {
         return new VolumeServerConfig(
-                server, publicPort, value, masters, directories, indexDirectory, readMode, limits, statusPage, preStop, rotatesUploads,
-                syncsAlways, warmsUp);
+                server,
+                publicPort,
+                value,
+                masters,
+                directories,
+                indexDirectory,
+                readMode,
+                limits,
+                statusPage,
+                preStop,
+                rotatesUploads,
+                syncsAlways,
+                warmsUp);
     }
 
     /** Returns a copy with the same volume limit for every data directory. */
     public VolumeServerConfig withMaxVolumes(int value) {
-        return withDirectories(directories.stream().map(each -> each.withMaxVolumes(value)).toList());
+        return withDirectories(
+                directories.stream().map(each -> each.withMaxVolumes(value)).toList());
     }
 
     VolumeServerConfig withDirectories(List<DataDirectorySettings> changed) {
         return new VolumeServerConfig(
-                server, publicPort, identity, masters, changed, indexDirectory, readMode, limits, statusPage, preStop, rotatesUploads,
-                syncsAlways, warmsUp);
+                server,
+                publicPort,
+                identity,
+                masters,
+                changed,
+                indexDirectory,
+                readMode,
+                limits,
+                statusPage,
+                preStop,
+                rotatesUploads,
+                syncsAlways,
+                warmsUp);
     }
 
     public VolumeServerConfig withMasters(List<ServerAddress> value) {
         return new VolumeServerConfig(
-                server, publicPort, identity, value, directories, indexDirectory, readMode, limits, statusPage, preStop, rotatesUploads,
-                syncsAlways, warmsUp);
+                server,
+                publicPort,
+                identity,
+                value,
+                directories,
+                indexDirectory,
+                readMode,
+                limits,
+                statusPage,
+                preStop,
+                rotatesUploads,
+                syncsAlways,
+                warmsUp);
     }
 
     public VolumeServerConfig withIndexDirectory(Optional<Path> value) {
         return new VolumeServerConfig(
-                server, publicPort, identity, masters, directories, value, readMode, limits, statusPage, preStop, rotatesUploads,
-                syncsAlways, warmsUp);
+                server,
+                publicPort,
+                identity,
+                masters,
+                directories,
+                value,
+                readMode,
+                limits,
+                statusPage,
+                preStop,
+                rotatesUploads,
+                syncsAlways,
+                warmsUp);
     }
 
     public VolumeServerConfig withReadMode(ReadMode value) {
         return new VolumeServerConfig(
-                server, publicPort, identity, masters, directories, indexDirectory, value, limits, statusPage, preStop, rotatesUploads,
-                syncsAlways, warmsUp);
+                server,
+                publicPort,
+                identity,
+                masters,
+                directories,
+                indexDirectory,
+                value,
+                limits,
+                statusPage,
+                preStop,
+                rotatesUploads,
+                syncsAlways,
+                warmsUp);
     }
 
     public VolumeServerConfig withLimits(Limits value) {
         return new VolumeServerConfig(
-                server, publicPort, identity, masters, directories, indexDirectory, readMode, value, statusPage, preStop, rotatesUploads,
-                syncsAlways, warmsUp);
+                server,
+                publicPort,
+                identity,
+                masters,
+                directories,
+                indexDirectory,
+                readMode,
+                value,
+                statusPage,
+                preStop,
+                rotatesUploads,
+                syncsAlways,
+                warmsUp);
     }
 
     public VolumeServerConfig withStatusPage(boolean value) {
         return new VolumeServerConfig(
-                server, publicPort, identity, masters, directories, indexDirectory, readMode, limits, value, preStop, rotatesUploads,
-                syncsAlways, warmsUp);
+                server,
+                publicPort,
+                identity,
+                masters,
+                directories,
+                indexDirectory,
+                readMode,
+                limits,
+                value,
+                preStop,
+                rotatesUploads,
+                syncsAlways,
+                warmsUp);
     }
 
     public VolumeServerConfig withPreStop(Duration value) {
         return new VolumeServerConfig(
-                server, publicPort, identity, masters, directories, indexDirectory, readMode, limits, statusPage, value, rotatesUploads,
-                syncsAlways, warmsUp);
+                server,
+                publicPort,
+                identity,
+                masters,
+                directories,
+                indexDirectory,
+                readMode,
+                limits,
+                statusPage,
+                value,
+                rotatesUploads,
+                syncsAlways,
+                warmsUp);
     }
 
     public VolumeServerConfig withRotatesUploads(boolean value) {
         return new VolumeServerConfig(
-                server, publicPort, identity, masters, directories, indexDirectory, readMode, limits, statusPage, preStop, value,
-                syncsAlways, warmsUp);
+                server,
+                publicPort,
+                identity,
+                masters,
+                directories,
+                indexDirectory,
+                readMode,
+                limits,
+                statusPage,
+                preStop,
+                value,
+                syncsAlways,
+                warmsUp);
     }
 
     public VolumeServerConfig withSyncsAlways(boolean value) {
         return new VolumeServerConfig(
-                server, publicPort, identity, masters, directories, indexDirectory, readMode, limits, statusPage, preStop,
-                rotatesUploads, value, warmsUp);
+                server,
+                publicPort,
+                identity,
+                masters,
+                directories,
+                indexDirectory,
+                readMode,
+                limits,
+                statusPage,
+                preStop,
+                rotatesUploads,
+                value,
+                warmsUp);
     }
 
     public VolumeServerConfig withWarmsUp(boolean value) {
         return new VolumeServerConfig(
-                server, publicPort, identity, masters, directories, indexDirectory, readMode, limits, statusPage, preStop,
-                rotatesUploads, syncsAlways, value);
+                server,
+                publicPort,
+                identity,
+                masters,
+                directories,
+                indexDirectory,
+                readMode,
+                limits,
+                statusPage,
+                preStop,
+                rotatesUploads,
+                syncsAlways,
+                value);
     }
 }

@@ -35,9 +35,9 @@ import dev.kelpfs.volume.copy.CopyTargetService;
 import dev.kelpfs.volume.copy.FileFetcher;
 import dev.kelpfs.volume.copy.ReplicaService;
 import dev.kelpfs.volume.copy.StagedVolumes;
-import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.ec.EcRpcs;
 import dev.kelpfs.volume.ec.EncodingService;
+import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.ec.MasterShardLookups;
 import dev.kelpfs.volume.ec.ShardLocations;
 import dev.kelpfs.volume.file.FileErrors;
@@ -109,7 +109,8 @@ final class VolumeServerParts {
         this.fetcher = new FileFetcher(environment.disk(), server.channels(), environment.ticker());
         this.ecVolumes = createEcVolumes();
         this.scrubs = new ScrubMetrics(metrics, environment.clock());
-        this.healing = server.addPart(new RecordHealing(store, locations, master::self, server.channels(), scrubs).start());
+        this.healing =
+                server.addPart(new RecordHealing(store, locations, master::self, server.channels(), scrubs).start());
         master.onAccepted(ecVolumes::reconnected);
         store.onSpaceChange(master::volumesChanged);
     }
@@ -117,40 +118,66 @@ final class VolumeServerParts {
     /** Creates the remaining components, binds the ports and starts the heartbeat. */
     void start() throws IOException {
         server.addPart(DiskMaintenance.start(
-                store, master::volumesChanged, new MissingVolumes(master::master, master::self, server.channels()),
-                new FullDiskVacuum(store, config.limits().vacuumBytesPerSecond(), environment.ticker()), environment.ticker()));
+                store,
+                master::volumesChanged,
+                new MissingVolumes(master::master, master::self, server.channels()),
+                new FullDiskVacuum(store, config.limits().vacuumBytesPerSecond(), environment.ticker()),
+                environment.ticker()));
         server.addPart(new BackgroundScrub(
-                store, healing, scrubs, config.limits().backgroundScrubBytesPerSecond(), environment.ticker(), environment.random())
+                        store,
+                        healing,
+                        scrubs,
+                        config.limits().backgroundScrubBytesPerSecond(),
+                        environment.ticker(),
+                        environment.random())
                 .start());
-        server.addPart(new DataHashCompletion(store, config.limits().backgroundScrubBytesPerSecond(), environment.ticker()).start());
+        server.addPart(
+                new DataHashCompletion(store, config.limits().backgroundScrubBytesPerSecond(), environment.ticker())
+                        .start());
         MaintenanceState state = MaintenanceState.open(
-                environment.disk(), config.indexDirectory().orElse(config.directories().getFirst().path()));
+                environment.disk(),
+                config.indexDirectory().orElse(config.directories().getFirst().path()));
         StagedVolumes staged = server.addPart(new StagedVolumes(store, environment.ticker()));
-        EcRpcs shards =
-                new EcRpcs(store, staged, ecVolumes, master::volumesChanged, fetcher, config.limits().scrubBytesPerSecond());
+        EcRpcs shards = new EcRpcs(
+                store,
+                staged,
+                ecVolumes,
+                master::volumesChanged,
+                fetcher,
+                config.limits().scrubBytesPerSecond());
         server.grpc(administration(state, staged, shards));
         server.grpc(withInterceptors(new EncodingService(store.shards(), shards), state));
-        server.grpc(new ReplicaService(store, environment.ticker(), config.limits().scrubBytesPerSecond()));
+        server.grpc(
+                new ReplicaService(store, environment.ticker(), config.limits().scrubBytesPerSecond()));
         FileServices services = fileServices();
         FileRoutes files = new FileRoutes(services, master::self, config.readMode());
         server.offer(InProcessFiles.class, files.inProcess());
-        config.publicPort().ifPresent(port -> server.http(VolumeServer.PUBLIC_PORT, port, publicRoutes(files),
-                options -> http(options, metrics, Set.of()).withTls(Optional.empty())));
+        config.publicPort()
+                .ifPresent(port -> server.http(
+                        VolumeServer.PUBLIC_PORT,
+                        port,
+                        publicRoutes(files),
+                        options -> http(options, metrics, Set.of()).withTls(Optional.empty())));
         server.http(adminRoutes(files), options -> http(options, metrics, StatusRoutes.paths()));
         ServerAddress address = server.listen();
         startHeartbeat(address);
-        Deregistration deregistration = server.addPart(new Deregistration(
-                master, config.preStop(), metrics::finished, environment.ticker()));
+        Deregistration deregistration =
+                server.addPart(new Deregistration(master, config.preStop(), metrics::finished, environment.ticker()));
         server.onLeave(deregistration::leave);
         server.preStopDelay(config.preStop());
         server.onReload(this::loadNew);
         if (config.warmsUp()) {
             Path first = config.directories().getFirst().path();
-            server.addPart(new WarmUp(storeEnvironment(), metrics::finished, (scratch, socket) -> serveWarmUp(services, scratch, socket)))
+            server.addPart(new WarmUp(
+                            storeEnvironment(),
+                            metrics::finished,
+                            (scratch, socket) -> serveWarmUp(services, scratch, socket)))
                     .start(first);
         }
-        LOG.info("Data directories: {}; masters: {}",
-                config.directories().stream().map(DataDirectorySettings::path).toList(), config.masters());
+        LOG.info(
+                "Data directories: {}; masters: {}",
+                config.directories().stream().map(DataDirectorySettings::path).toList(),
+                config.masters());
     }
 
     /** Mounts newly added volumes and reports them to the master. */
@@ -164,18 +191,27 @@ final class VolumeServerParts {
     }
 
     private StoreEnvironment storeEnvironment() {
-        return new StoreEnvironment(environment.disk(), environment.clock(), environment.ticker(), environment.random());
+        return new StoreEnvironment(
+                environment.disk(), environment.clock(), environment.ticker(), environment.random());
     }
 
     private StoreOptions storeOptions() {
         List<DataDirectoryOptions> directories = config.directories().stream()
                 .map(directory -> new DataDirectoryOptions(
-                        directory.path(), directory.diskType(), directory.maxVolumes(),
-                        new MinFreeSpace(directory.minFree().percent(), directory.minFree().bytes()), directory.tags()))
+                        directory.path(),
+                        directory.diskType(),
+                        directory.maxVolumes(),
+                        new MinFreeSpace(
+                                directory.minFree().percent(),
+                                directory.minFree().bytes()),
+                        directory.tags()))
                 .toList();
         return new StoreOptions(
-                directories, config.indexDirectory(), StoreOptions.DEFAULT_THREADS_PER_DISK,
-                StoreOptions.DEFAULT_QUEUE_PER_DISK, config.syncsAlways() ? Durability.POWER_LOSS : Durability.PROCESS_DEATH,
+                directories,
+                config.indexDirectory(),
+                StoreOptions.DEFAULT_THREADS_PER_DISK,
+                StoreOptions.DEFAULT_QUEUE_PER_DISK,
+                config.syncsAlways() ? Durability.POWER_LOSS : Durability.PROCESS_DEATH,
                 StoreOptions.DEFAULT_LOCK_WAIT);
     }
 
@@ -185,26 +221,45 @@ final class VolumeServerParts {
         Stream<Path> directories = Stream.concat(
                 config.directories().stream().map(DataDirectorySettings::path), config.indexDirectory().stream());
         PeerChunks chunkHolders = server.addPart(new PeerChunks(
-                locations, master::self, keys, environment.ticker(), environment.random(), environment.tls().outgoing()));
-        ImageProcessor images =
-                server.addPart(new ImageProcessor(config.limits().imageMemoryBytes(), config.limits().downloadWait()));
+                locations,
+                master::self,
+                keys,
+                environment.ticker(),
+                environment.random(),
+                environment.tls().outgoing()));
+        ImageProcessor images = server.addPart(new ImageProcessor(
+                config.limits().imageMemoryBytes(), config.limits().downloadWait()));
         return new FileServices(
                 new FileServices.Volumes(store, ecVolumes, healing, directories.toList()),
                 new FileServices.Access(access.whiteList(), access.volumeWrites(), access.volumeReads()),
                 new FileServices.Limits(
-                        config.limits().fileBytes(), config.limits().bodyMemoryBytes(),
-                        new FileServices.Transfers(config.limits().concurrentUploadBytes(), config.limits().uploadWait()),
-                        new FileServices.Transfers(config.limits().concurrentDownloadBytes(), config.limits().downloadWait())),
+                        config.limits().fileBytes(),
+                        config.limits().bodyMemoryBytes(),
+                        new FileServices.Transfers(
+                                config.limits().concurrentUploadBytes(),
+                                config.limits().uploadWait()),
+                        new FileServices.Transfers(
+                                config.limits().concurrentDownloadBytes(),
+                                config.limits().downloadWait())),
                 new FileServices.Cluster(locations, replicas(), peerClient(), chunkHolders),
-                new FileServices.Content(new ManifestMemory(config.limits().manifestMemoryBytes()), images, config.rotatesUploads()),
+                new FileServices.Content(
+                        new ManifestMemory(config.limits().manifestMemoryBytes()), images, config.rotatesUploads()),
                 new FileServices.Environment(
-                        environment.http().allocator(), environment.clock(), environment.ticker(), environment.random()),
+                        environment.http().allocator(),
+                        environment.clock(),
+                        environment.ticker(),
+                        environment.random()),
                 metrics);
     }
 
     private Replicator replicas() {
         return new Replicator(
-                peers, locations, master::self, server.requestIds()::next, environment.random(), metrics.replication(),
+                peers,
+                locations,
+                master::self,
+                server.requestIds()::next,
+                environment.random(),
+                metrics.replication(),
                 environment.ticker());
     }
 
@@ -214,41 +269,77 @@ final class VolumeServerParts {
      */
     private PeerClient peerClient() {
         return server.addPart(new PeerClient(
-                environment.http(), environment.ticker(), ReplicaWriteMessage.PROTOCOL, environment.tls().outgoing()));
+                environment.http(),
+                environment.ticker(),
+                ReplicaWriteMessage.PROTOCOL,
+                environment.tls().outgoing()));
     }
 
     private ReplicaLocator volumeLocations() {
         if (config.masters().isEmpty()) return ReplicaLocator.WITHOUT_MASTER;
         return new CachedLocations(
-                new MasterLookups(master::master, master::ownMasters, server.channels(), environment.ticker()), environment.ticker(),
+                new MasterLookups(master::master, master::ownMasters, server.channels(), environment.ticker()),
+                environment.ticker(),
                 lookup -> Thread.ofVirtual().name("kelp-lookup").start(lookup));
     }
 
     private ErasureCodedVolumes createEcVolumes() {
         MasterShardLookups masters = new MasterShardLookups(master::master, master::ownMasters, server.channels());
-        return new ErasureCodedVolumes(store.shards(), server.channels(), fetcher, new ShardLocations(masters, environment.ticker()),
-                masters::hasPlainReplicas, master::self, environment.ticker(), config.limits().scrubBytesPerSecond());
+        return new ErasureCodedVolumes(
+                store.shards(),
+                server.channels(),
+                fetcher,
+                new ShardLocations(masters, environment.ticker()),
+                masters::hasPlainReplicas,
+                master::self,
+                environment.ticker(),
+                config.limits().scrubBytesPerSecond());
     }
 
     private BindableService administration(MaintenanceState state, StagedVolumes staged, EcRpcs shards) {
-        MasterReadOnlyNotifier marks = new MasterReadOnlyNotifier(store, master::master, master::address, server.channels());
+        MasterReadOnlyNotifier marks =
+                new MasterReadOnlyNotifier(store, master::master, master::address, server.channels());
         AdministrationService service = new AdministrationService(
-                store, master,
-                new ServerStatus(store, state, config.identity().dataCenter(), config.identity().rack()),
+                store,
+                master,
+                new ServerStatus(
+                        store,
+                        state,
+                        config.identity().dataCenter(),
+                        config.identity().rack()),
                 new Pings(master::masters, master::master, server.channels(), environment.clock()),
                 new BatchDeletes(store, ecVolumes),
                 new VacuumRpcs(
-                        store, config.limits().vacuumBytesPerSecond(), master::isLeaving, metrics.vacuums(), environment.ticker()),
+                        store,
+                        config.limits().vacuumBytesPerSecond(),
+                        master::isLeaving,
+                        metrics.vacuums(),
+                        environment.ticker()),
                 new NeedleRpcs(store, environment.clock()),
                 new ScrubRpcs(
-                        store, config.limits().scrubBytesPerSecond(), new ReadOnlyMarker(marks, master), master::isLeaving, healing,
-                        scrubs, environment.ticker()),
-                marks, locations, state);
+                        store,
+                        config.limits().scrubBytesPerSecond(),
+                        new ReadOnlyMarker(marks, master),
+                        master::isLeaving,
+                        healing,
+                        scrubs,
+                        environment.ticker()),
+                marks,
+                locations,
+                state);
         SplitService combined = new SplitService(List.of(
-                service, new SettingsService(store, state, master, locations), new CopySourceService(store, environment.disk()),
+                service,
+                new SettingsService(store, state, master, locations),
+                new CopySourceService(store, environment.disk()),
                 new QueryService(store),
                 CopyTargetService.of(
-                        store, staged, environment.disk(), server.channels(), environment.ticker(), master::volumesChanged, locations,
+                        store,
+                        staged,
+                        environment.disk(),
+                        server.channels(),
+                        environment.ticker(),
+                        master::volumesChanged,
+                        locations,
                         config.limits().scrubBytesPerSecond()),
                 shards));
         return withInterceptors(combined, state);
@@ -268,7 +359,8 @@ final class VolumeServerParts {
     private Routes adminRoutes(FileRoutes files) {
         BooleanSupplier page = () -> !server.access().volumeWrites().isSet() || config.statusPage();
         Routes.Builder routes = Routes.builder().cleanPaths();
-        new StatusRoutes(store, master::master, master::rejection, master::isLeaving, page, files.reads()).addTo(routes);
+        new StatusRoutes(store, master::master, master::rejection, master::isLeaving, page, files.reads())
+                .addTo(routes);
         StaticFiles.addTo(routes);
         files.addToAdminPort(routes);
         return routes.build();
@@ -278,7 +370,8 @@ final class VolumeServerParts {
         VolumeMetrics scratchMetrics = new VolumeMetrics(new PrometheusRegistry());
         FileRoutes files = new FileRoutes(services.withStore(scratch, scratchMetrics), master::self, ReadMode.LOCAL);
         HttpServerOptions options = HttpServerOptions.on(List.of(new InetSocketAddress(0)));
-        return HttpServer.startLocal(environment.http(), http(options, scratchMetrics, StatusRoutes.paths()), adminRoutes(files), socket);
+        return HttpServer.startLocal(
+                environment.http(), http(options, scratchMetrics, StatusRoutes.paths()), adminRoutes(files), socket);
     }
 
     /**
@@ -287,7 +380,8 @@ final class VolumeServerParts {
      * @param otherPaths paths that are not file routes
      */
     private HttpServerOptions http(HttpServerOptions options, VolumeMetrics metrics, Set<String> otherPaths) {
-        return options.withTimeouts(HttpTimeouts.defaults().withIdle(config.limits().idle()))
+        return options.withTimeouts(
+                        HttpTimeouts.defaults().withIdle(config.limits().idle()))
                 .withErrors(new FileErrors())
                 .withObserver(new ResponseHeaders(server.requestIds(), metrics, otherPaths));
     }
@@ -298,13 +392,25 @@ final class VolumeServerParts {
         int publicPort = config.publicPort().isPresent() ? server.port(VolumeServer.PUBLIC_PORT) : address.httpPort();
         String publicUrl = new ServerAddress(address.host(), publicPort, address.grpcPort()).http();
         NodeIdentity node = new NodeIdentity(
-                address.host(), address.httpPort(), address.grpcPort(),
+                address.host(),
+                address.httpPort(),
+                address.grpcPort(),
                 identity.publicUrl().isEmpty() ? publicUrl : identity.publicUrl(),
                 identity.nodeId().isEmpty() ? address.http() : identity.nodeId(),
-                identity.dataCenter(), identity.rack());
-        KnownMasters known = new KnownMasters(environment.disk(), config.directories().getFirst().path());
-        master.setHeartbeat(address.http(), server.addPart(HeartbeatLoop.start(
-                config.masters(), known, node, () -> HeartbeatMessages.of(node, store.report()), server.channels(), environment.ticker(),
-                master, environment.fatal())));
+                identity.dataCenter(),
+                identity.rack());
+        KnownMasters known = new KnownMasters(
+                environment.disk(), config.directories().getFirst().path());
+        master.setHeartbeat(
+                address.http(),
+                server.addPart(HeartbeatLoop.start(
+                        config.masters(),
+                        known,
+                        node,
+                        () -> HeartbeatMessages.of(node, store.report()),
+                        server.channels(),
+                        environment.ticker(),
+                        master,
+                        environment.fatal())));
     }
 }

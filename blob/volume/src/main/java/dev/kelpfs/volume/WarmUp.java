@@ -40,6 +40,7 @@ final class WarmUp implements AutoCloseable {
     private static final long DELAY_MILLIS = 100;
     /** Enough for the JIT compilers, since the startup cache tells them which methods are hot. */
     private static final int ROUNDS = 2_400 / WarmUpClient.CONNECTIONS;
+
     private static final int ROUNDS_PER_CHECK = 10;
     private static final Duration MAX_DURATION = Duration.ofSeconds(5);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -93,9 +94,12 @@ final class WarmUp implements AutoCloseable {
         // A killed process may have left the directory behind.
         disk.deleteTree(directory);
         disk.createPrivateDirectory(directory);
-        try (Store store = Store.openUnlogged(StoreOptions.of(List.of(DataDirectoryOptions.of(directory))), environment)) {
-            store.allocate(new NewVolume(VOLUME, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0));
-            Volume volume = store.volume(VOLUME).orElseThrow(() -> new IOException("no space for a warm-up volume in " + directory));
+        try (Store store =
+                Store.openUnlogged(StoreOptions.of(List.of(DataDirectoryOptions.of(directory))), environment)) {
+            store.allocate(
+                    new NewVolume(VOLUME, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0));
+            Volume volume = store.volume(VOLUME)
+                    .orElseThrow(() -> new IOException("no space for a warm-up volume in " + directory));
             try {
                 serve(store, directory);
             } finally {
@@ -109,13 +113,16 @@ final class WarmUp implements AutoCloseable {
 
     private void serve(Store store, Path directory) throws IOException {
         Path socket = directory.resolve("socket");
-        try (HttpServer _ = port.open(store, socket); WarmUpClient client = new WarmUpClient(socket, VOLUME)) {
+        try (HttpServer _ = port.open(store, socket);
+                WarmUpClient client = new WarmUpClient(socket, VOLUME)) {
             client.send(1);
             // All connections are open, so unlink everything: no other client can connect, and nothing is left behind
             // however the process exits.
             environment.disk().deleteTree(directory);
             long start = environment.ticker().nanos();
-            while (client.rounds() < ROUNDS && closing.getCount() > 0 && !isInUse()
+            while (client.rounds() < ROUNDS
+                    && closing.getCount() > 0
+                    && !isInUse()
                     && environment.ticker().since(start).compareTo(MAX_DURATION) < 0) {
                 client.send(ROUNDS_PER_CHECK);
             }

@@ -46,7 +46,8 @@ final class WarmUpClient implements AutoCloseable {
         this.raw = upload("application/octet-stream", content);
         this.form = upload("multipart/form-data; boundary=" + BOUNDARY, FORM_START + content + FORM_END);
         try {
-            for (int i = 0; i < CONNECTIONS; i++) connections.add(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
+            for (int i = 0; i < CONNECTIONS; i++)
+                connections.add(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
         } catch (IOException failed) {
             close();
             throw failed;
@@ -61,7 +62,8 @@ final class WarmUpClient implements AutoCloseable {
 
     /** Builds an upload's content headers and body. */
     private static byte[] upload(String type, String body) {
-        return ("Content-Type: " + type + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).getBytes(StandardCharsets.ISO_8859_1);
+        return ("Content-Type: " + type + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the number of completed rounds. */
@@ -86,9 +88,12 @@ final class WarmUpClient implements AutoCloseable {
 
     private void request(int at, String method, byte[] rest) throws IOException {
         FileId id = new FileId(volume, new NeedleKey(1L + (long) rounds * CONNECTIONS + at), new Cookie(rounds));
-        String head = method + " /" + id + " HTTP/1.1\r\nHost: localhost\r\nUser-Agent: kelp-warm-up\r\nAccept: */*\r\n";
+        String head =
+                method + " /" + id + " HTTP/1.1\r\nHost: localhost\r\nUser-Agent: kelp-warm-up\r\nAccept: */*\r\n";
         ByteBuffer request = ByteBuffer.allocate(head.length() + rest.length)
-                .put(head.getBytes(StandardCharsets.ISO_8859_1)).put(rest).flip();
+                .put(head.getBytes(StandardCharsets.ISO_8859_1))
+                .put(rest)
+                .flip();
         while (request.hasRemaining()) connections.get(at).write(request);
     }
 

@@ -45,7 +45,8 @@ class ColdReadIT {
     @BeforeEach
     void start(TestDirectory fresh) throws IOException {
         directory = fresh.path();
-        server = RunningServer.start(directory, UnaryOperator.identity(), new ForwardingDisk(RealDisk.create(), ColdFile::new));
+        server = RunningServer.start(
+                directory, UnaryOperator.identity(), new ForwardingDisk(RealDisk.create(), ColdFile::new));
         server.allocate(3);
     }
 
@@ -75,7 +76,8 @@ class ColdReadIT {
 
         private void awaitOpen() throws IOException {
             try {
-                if (!open.await(60, TimeUnit.SECONDS)) throw new IOException("timed out waiting for the test to unblock the disk");
+                if (!open.await(60, TimeUnit.SECONDS))
+                    throw new IOException("timed out waiting for the test to unblock the disk");
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 throw new IOException(stopped);
@@ -93,7 +95,8 @@ class ColdReadIT {
 
     @Test
     void concurrentReadersGetCorrectFiles() throws Exception {
-        for (int file = 0; file < FILES; file++) assertThat(server.put(path(file), content(file)).statusCode()).isEqualTo(201);
+        for (int file = 0; file < FILES; file++)
+            assertThat(server.put(path(file), content(file)).statusCode()).isEqualTo(201);
         open.countDown();
 
         try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
@@ -103,7 +106,9 @@ class ColdReadIT {
                 responses.add(clients.submit(() -> server.get(path).body()));
             }
             for (int file = 0; file < FILES; file++) {
-                assertThat(responses.get(file).get(60, TimeUnit.SECONDS)).as(path(file)).isEqualTo(content(file));
+                assertThat(responses.get(file).get(60, TimeUnit.SECONDS))
+                        .as(path(file))
+                        .isEqualTo(content(file));
             }
         }
     }
@@ -121,13 +126,16 @@ class ColdReadIT {
                 statuses.add(clients.submit(() -> server.get(path).statusCode()));
             }
             for (int file = 0; file < 8; file++) {
-                assertThat(statuses.get(file).get(60, TimeUnit.SECONDS)).as(path(file)).isEqualTo(file == 3 ? 500 : 200);
+                assertThat(statuses.get(file).get(60, TimeUnit.SECONDS))
+                        .as(path(file))
+                        .isEqualTo(file == 3 ? 500 : 200);
             }
         }
     }
 
     private void corruptFile(int file) throws IOException {
-        try (RandomAccessFile data = new RandomAccessFile(directory.resolve("3.dat").toFile(), "rw")) {
+        try (RandomAccessFile data =
+                new RandomAccessFile(directory.resolve("3.dat").toFile(), "rw")) {
             byte[] all = new byte[(int) data.length()];
             data.readFully(all);
             String text = new String(all, StandardCharsets.ISO_8859_1);
@@ -142,7 +150,8 @@ class ColdReadIT {
         server.put(path(0), content(0));
         for (int i = 0; i < CLIENTS; i++) {
             try (Socket socket = new Socket("127.0.0.1", server.address().httpPort())) {
-                socket.getOutputStream().write(("GET " + path(0) + " HTTP/1.1\r\nHost: x\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+                socket.getOutputStream()
+                        .write(("GET " + path(0) + " HTTP/1.1\r\nHost: x\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
             }
         }
         open.countDown();
@@ -160,7 +169,8 @@ class ColdReadIT {
         for (HttpResponse<byte[]> response : List.of(server.get(path(0)), server.delete(path(0)))) {
             assertThat(response.statusCode()).isEqualTo(500);
             assertThat(new String(response.body(), StandardCharsets.UTF_8))
-                    .contains("could not read the file").doesNotContain(directory.toString());
+                    .contains("could not read the file")
+                    .doesNotContain(directory.toString());
         }
         failing = false;
         assertThat(server.get(path(0)).body()).isEqualTo(content(0));

@@ -64,8 +64,9 @@ class CompactReplicationIT {
     @BeforeEach
     void start(TestDirectory directory) throws IOException {
         master = FakeMaster.start(rpc, 0, FakeMaster.accepting(1L << 30));
-        server = RunningServer.start(Files.createDirectories(directory.resolve("data")), config -> config
-                .withMasters(List.of(master.address())));
+        server = RunningServer.start(
+                Files.createDirectories(directory.resolve("data")),
+                config -> config.withMasters(List.of(master.address())));
         server.allocate(3, "001", "");
     }
 
@@ -84,15 +85,20 @@ class CompactReplicationIT {
     }
 
     private HttpServer peer(Peer peer) throws IOException {
-        HttpServer started = HttpServer.start(http, HttpServerOptions.on(
-                List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
-                Routes.builder().fallback(HttpMethod.OPTIONS, exchange -> {
-                    probes.incrementAndGet();
-                    peer.onProbe(exchange);
-                }).fallback(exchange -> exchange.collect(1 << 20, body -> {
-                    forms.add(exchange.request().rawTarget() + "\n" + body.toString(StandardCharsets.ISO_8859_1));
-                    exchange.respond(Response.json(201, "{\"size\":1}"));
-                })).build());
+        HttpServer started = HttpServer.start(
+                http,
+                HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
+                Routes.builder()
+                        .fallback(HttpMethod.OPTIONS, exchange -> {
+                            probes.incrementAndGet();
+                            peer.onProbe(exchange);
+                        })
+                        .fallback(exchange -> exchange.collect(1 << 20, body -> {
+                            forms.add(
+                                    exchange.request().rawTarget() + "\n" + body.toString(StandardCharsets.ISO_8859_1));
+                            exchange.respond(Response.json(201, "{\"size\":1}"));
+                        }))
+                        .build());
         master.setVolumeLocations(server.address().http(), "127.0.0.1:" + started.port());
         return started;
     }
@@ -123,14 +129,26 @@ class CompactReplicationIT {
         try (HttpServer _ = messagePeer((content, sender) -> {
             ReplicaWrite replicaWrite = ReplicaWriteMessage.read(content);
             replicaWrites.add(replicaWrite);
-            byte[] bytes = new byte[replicaWrite.data().stream().mapToInt(ByteBuffer::remaining).sum()];
+            byte[] bytes = new byte
+                    [replicaWrite.data().stream()
+                            .mapToInt(ByteBuffer::remaining)
+                            .sum()];
             replicaWrite.data().forEach(piece -> piece.get(bytes));
             contents.add(bytes);
             sender.respond(new ReplicaResponse(201, "")::write);
         })) {
             writeUntilCompactProtocolIsUsed();
-            assertThat(server.put("/3,ff63703700?ts=1700000001&ttl=3d", data, "Content-Type", "a/b",
-                    "Content-Disposition", "inline; filename=\"caf\u00e9\"", "Seaweed-Two-Words", "a, b").statusCode()).isEqualTo(201);
+            assertThat(server.put(
+                                    "/3,ff63703700?ts=1700000001&ttl=3d",
+                                    data,
+                                    "Content-Type",
+                                    "a/b",
+                                    "Content-Disposition",
+                                    "inline; filename=\"caf\u00e9\"",
+                                    "Seaweed-Two-Words",
+                                    "a, b")
+                            .statusCode())
+                    .isEqualTo(201);
             ReplicaWrite replicaWrite = replicaWrites.getLast();
             assertThat(replicaWrite.rawPath()).isEqualTo("/3,ff63703700");
             assertThat(replicaWrite.modifiedEpochSeconds()).isEqualTo(1_700_000_001);
@@ -141,8 +159,10 @@ class CompactReplicationIT {
 
             int before = messages.get();
             int formsBefore = forms.size();
-            assertThat(server.put("/3,fe63703700?fsync=true", data).statusCode()).isEqualTo(201);
-            assertThat(server.put("/3,fd63703700", new Seed(9).bytes(50_000)).statusCode()).isEqualTo(201);
+            assertThat(server.put("/3,fe63703700?fsync=true", data).statusCode())
+                    .isEqualTo(201);
+            assertThat(server.put("/3,fd63703700", new Seed(9).bytes(50_000)).statusCode())
+                    .isEqualTo(201);
             assertThat(messages).as("synced and large writes are sent as forms").hasValue(before);
             assertThat(forms).hasSize(formsBefore + 2);
         }
@@ -150,10 +170,14 @@ class CompactReplicationIT {
 
     @Test
     void peersWithoutMessageSupportGetForms() throws Exception {
-        try (HttpServer _ = peer(exchange -> exchange.respond(Response.of(200).header("Access-Control-Allow-Methods", "PUT")))) {
+        try (HttpServer _ =
+                peer(exchange -> exchange.respond(Response.of(200).header("Access-Control-Allow-Methods", "PUT")))) {
             for (int i = 0; i < 20; i++) assertThat(write().statusCode()).isEqualTo(201);
-            assertThat(forms).hasSize(20).allSatisfy(form ->
-                    assertThat(form).contains("?type=replicate&ttl=&ts=1700000000\n--").contains("form-data; name=\"file\"; filename="));
+            assertThat(forms)
+                    .hasSize(20)
+                    .allSatisfy(form -> assertThat(form)
+                            .contains("?type=replicate&ttl=&ts=1700000000\n--")
+                            .contains("form-data; name=\"file\"; filename="));
             assertThat(probes).as("one probe per event loop").hasValueBetween(1, 2);
         }
     }
@@ -179,7 +203,10 @@ class CompactReplicationIT {
         })) {
             String name = "failed to write to replicas: 127.0.0.1:" + peer.port();
             for (String reason : List.of(" returned 500: no space", " sent a response without a status")) {
-                Await.until("a write fails because the peer" + reason, TIMEOUT, () -> text(write()).contains(name + reason));
+                Await.until(
+                        "a write fails because the peer" + reason,
+                        TIMEOUT,
+                        () -> text(write()).contains(name + reason));
             }
         }
     }

@@ -29,9 +29,16 @@ class FixturesIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @ParameterizedTest
-    @CsvSource({"plain, plain, plain_12", "legacy, plain, legacy_12", "ttl, ttl, ttl_18", "vacuumed, vacuumed, vacuumed_23"})
-    void matchesSeaweedResponses(String folder, String expectedSet, String base, TestDirectory directory) throws Exception {
-        for (String suffix : new String[] {".dat", ".idx", ".vif"}) copy(folder + "/" + base + suffix, directory.path());
+    @CsvSource({
+        "plain, plain, plain_12",
+        "legacy, plain, legacy_12",
+        "ttl, ttl, ttl_18",
+        "vacuumed, vacuumed, vacuumed_23"
+    })
+    void matchesSeaweedResponses(String folder, String expectedSet, String base, TestDirectory directory)
+            throws Exception {
+        for (String suffix : new String[] {".dat", ".idx", ".vif"})
+            copy(folder + "/" + base + suffix, directory.path());
         int checked = 0;
         try (RunningServer server = RunningServer.start(directory.path())) {
             SoftAssertions softly = new SoftAssertions();
@@ -48,20 +55,28 @@ class FixturesIT {
         String path = "/" + file.path("path").asString(file.path("fid").asString());
         String what = file.path("what").asString() + " " + path;
         HttpResponse<byte[]> plain = server.get(path);
-        softly.assertThat(plain.statusCode()).as(what).isEqualTo(file.path("status").asInt());
+        softly.assertThat(plain.statusCode())
+                .as(what)
+                .isEqualTo(file.path("status").asInt());
         // Kelp explains why the file was not found, whereas SeaweedFS returns an empty body.
         if (plain.statusCode() != 200) return;
-        softly.assertThat(plain.body().length).as(what).isEqualTo(file.path("size").asInt());
+        softly.assertThat(plain.body().length)
+                .as(what)
+                .isEqualTo(file.path("size").asInt());
         softly.assertThat(md5(plain.body())).as(what).isEqualTo(file.path("md5").asString());
         for (Map.Entry<String, JsonNode> header : file.path("headers").properties()) {
-            softly.assertThat(RunningServer.header(plain, header.getKey())).as(what + ": " + header.getKey())
+            softly.assertThat(RunningServer.header(plain, header.getKey()))
+                    .as(what + ": " + header.getKey())
                     .isEqualTo(header.getValue().asString());
         }
         HttpResponse<byte[]> gzipped = server.get(path, "Accept-Encoding", "gzip");
-        softly.assertThat(RunningServer.header(gzipped, "Content-Encoding")).as(what)
+        softly.assertThat(RunningServer.header(gzipped, "Content-Encoding"))
+                .as(what)
                 .isEqualTo(file.path("gzip").asBoolean() ? "gzip" : "");
         HttpResponse<byte[]> head = server.send("HEAD", path, new byte[0]);
-        softly.assertThat(RunningServer.header(head, "Content-Length")).as(what).isEqualTo("" + file.path("size").asInt());
+        softly.assertThat(RunningServer.header(head, "Content-Length"))
+                .as(what)
+                .isEqualTo("" + file.path("size").asInt());
     }
 
     private static JsonNode expected() throws Exception {

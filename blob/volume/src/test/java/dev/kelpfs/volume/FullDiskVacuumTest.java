@@ -41,13 +41,15 @@ class FullDiskVacuumTest {
     @Test
     void deletesReclaimSpaceOnFullDisk() throws Exception {
         disk.createDirectories(DATA);
-        DataDirectoryOptions directory = new DataDirectoryOptions(DATA, DiskType.HDD, 3, MinFreeSpace.DEFAULT, List.of());
-        StoreOptions options =
-                new StoreOptions(List.of(directory), Optional.empty(), 4, 1024, Durability.PROCESS_DEATH, Duration.ZERO);
-        StoreEnvironment environment = new StoreEnvironment(disk, InstantSource.system(), Ticker.system(), new SplittableRandom(3));
+        DataDirectoryOptions directory =
+                new DataDirectoryOptions(DATA, DiskType.HDD, 3, MinFreeSpace.DEFAULT, List.of());
+        StoreOptions options = new StoreOptions(
+                List.of(directory), Optional.empty(), 4, 1024, Durability.PROCESS_DEATH, Duration.ZERO);
+        StoreEnvironment environment =
+                new StoreEnvironment(disk, InstantSource.system(), Ticker.system(), new SplittableRandom(3));
         try (Store store = Store.open(options, environment)) {
-            NewVolume spec =
-                    new NewVolume(new VolumeId(1), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
+            NewVolume spec = new NewVolume(
+                    new VolumeId(1), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
             Volume volume = ((AllocateResult.Allocated) store.allocate(spec)).volume();
             FullDiskVacuum vacuum = new FullDiskVacuum(store, 0, Ticker.system());
             put(volume, 1, 10);
@@ -65,7 +67,9 @@ class FullDiskVacuumTest {
     }
 
     private static void put(Volume volume, long key, int bytes) throws IOException {
-        NeedleDraft draft = NeedleDraft.of(new NeedleKey(key), new Cookie(1)).data(ByteBuffer.wrap(new byte[bytes])).build();
+        NeedleDraft draft = NeedleDraft.of(new NeedleKey(key), new Cookie(1))
+                .data(ByteBuffer.wrap(new byte[bytes]))
+                .build();
         assertThat(volume.append(draft, Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
     }
 }

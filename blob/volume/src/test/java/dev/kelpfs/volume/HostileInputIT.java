@@ -8,7 +8,6 @@ import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.GZIPOutputStream;
@@ -66,15 +65,25 @@ class HostileInputIT {
     @Test
     void rejectsInvalidGzipExceptForReplicaWrites() throws Exception {
         byte[] notGzip = "not gzip".getBytes(StandardCharsets.US_ASCII);
-        assertThat(server.put(FILE, notGzip, "Content-Encoding", "gzip").statusCode()).isEqualTo(400);
+        assertThat(server.put(FILE, notGzip, "Content-Encoding", "gzip").statusCode())
+                .isEqualTo(400);
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
-        assertThat(server.put(FILE + "?type=replicate", notGzip, "Content-Encoding", "gzip").statusCode()).isEqualTo(201);
+        assertThat(server.put(FILE + "?type=replicate", notGzip, "Content-Encoding", "gzip")
+                        .statusCode())
+                .isEqualTo(201);
         assertThat(server.get(FILE).body()).isEqualTo(notGzip);
         byte[] broken = {0x1f, (byte) 0x8b, 8, 0, 1, 2, 3};
-        assertThat(server.put("/3,03637037d6", broken, "Content-Encoding", "gzip").statusCode()).isEqualTo(400);
-        assertThat(server.put("/3,03637037d6?type=replicate", broken, "Content-Encoding", "gzip").statusCode()).isEqualTo(201);
-        assertThat(server.get("/3,03637037d6").statusCode()).as("cannot be inflated").isEqualTo(500);
-        assertThat(server.get("/3,03637037d6", "Accept-Encoding", "gzip").body()).isEqualTo(broken);
+        assertThat(server.put("/3,03637037d6", broken, "Content-Encoding", "gzip")
+                        .statusCode())
+                .isEqualTo(400);
+        assertThat(server.put("/3,03637037d6?type=replicate", broken, "Content-Encoding", "gzip")
+                        .statusCode())
+                .isEqualTo(201);
+        assertThat(server.get("/3,03637037d6").statusCode())
+                .as("cannot be inflated")
+                .isEqualTo(500);
+        assertThat(server.get("/3,03637037d6", "Accept-Encoding", "gzip").body())
+                .isEqualTo(broken);
     }
 
     @ParameterizedTest
@@ -90,27 +99,37 @@ class HostileInputIT {
     @Test
     void manyFormFieldsDoNotExhaustMemory() throws Exception {
         byte[] fields = "name=value&".repeat(100_000).getBytes(StandardCharsets.US_ASCII);
-        assertThat(server.send("POST", FILE, fields, "Content-Type", "application/x-www-form-urlencoded").statusCode()).isEqualTo(201);
+        assertThat(server.send("POST", FILE, fields, "Content-Type", "application/x-www-form-urlencoded")
+                        .statusCode())
+                .isEqualTo(201);
         assertThat(server.get(FILE).body()).as("form fields are not parsed").isEqualTo(fields);
         String part = "--xyz\r\nContent-Disposition: form-data; name=\"n\"\r\n\r\nv\r\n";
-        HttpResponse<byte[]> parts = server.send("POST", FILE, (part.repeat(100_000) + "--xyz--\r\n")
-                .getBytes(StandardCharsets.US_ASCII), "Content-Type", FORM);
+        HttpResponse<byte[]> parts = server.send(
+                "POST",
+                FILE,
+                (part.repeat(100_000) + "--xyz--\r\n").getBytes(StandardCharsets.US_ASCII),
+                "Content-Type",
+                FORM);
         assertThat(parts.statusCode()).isEqualTo(400);
         assertThat(text(parts)).contains("more than 1000 parts");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', nullValues = "none", value = {
-        "filename=\"..\"                       | inline; filename=..",
-        "filename=\"../../etc/passwd\"         | inline; filename=passwd",
-        "filename=\"a\\\"b.txt\"               | inline; filename=\"a\\\"b.txt\"",
-        "filename*=utf-8''a%0d%0aX-Evil%3A%20y | inline; filename*=utf-8''a%0D%0AX-Evil%3A%20y",
-        "filename*=utf-8''a%00b                | inline; filename*=utf-8''a%00b",
-        "filename=\"/\"                        | none",
-        "filename=\"\"                         | none",
-    })
+    @CsvSource(
+            delimiter = '|',
+            nullValues = "none",
+            value = {
+                "filename=\"..\"                       | inline; filename=..",
+                "filename=\"../../etc/passwd\"         | inline; filename=passwd",
+                "filename=\"a\\\"b.txt\"               | inline; filename=\"a\\\"b.txt\"",
+                "filename*=utf-8''a%0d%0aX-Evil%3A%20y | inline; filename*=utf-8''a%0D%0AX-Evil%3A%20y",
+                "filename*=utf-8''a%00b                | inline; filename*=utf-8''a%00b",
+                "filename=\"/\"                        | none",
+                "filename=\"\"                         | none",
+            })
     void fileNameCannotInjectHeaders(String parameter, String disposition) throws Exception {
-        HttpResponse<byte[]> stored = server.postForm(FILE, "Content-Disposition: form-data; name=\"f\"; " + parameter, CONTENT);
+        HttpResponse<byte[]> stored =
+                server.postForm(FILE, "Content-Disposition: form-data; name=\"f\"; " + parameter, CONTENT);
 
         assertThat(stored.statusCode()).as(text(stored)).isEqualTo(201);
         HttpResponse<byte[]> read = server.get(FILE);
@@ -122,23 +141,42 @@ class HostileInputIT {
     @Test
     void limitsFileNameLength() throws Exception {
         String name = "n".repeat(1 << 20);
-        HttpResponse<byte[]> part = server.postForm(FILE, "Content-Disposition: form-data; filename=\"" + name + "\"", CONTENT);
+        HttpResponse<byte[]> part =
+                server.postForm(FILE, "Content-Disposition: form-data; filename=\"" + name + "\"", CONTENT);
         assertThat(part.statusCode()).isEqualTo(400);
         assertThat(text(part)).contains("part headers exceed");
         assertThat(server.raw("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Disposition: inline; filename=" + name
-                + "\r\nContent-Length: 0\r\n\r\n")).startsWith("HTTP/1.1 431 ");
-        assertThat(server.raw("PUT /3," + name + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n")).startsWith("HTTP/1.1 414 ");
+                        + "\r\nContent-Length: 0\r\n\r\n"))
+                .startsWith("HTTP/1.1 431 ");
+        assertThat(server.raw("PUT /3," + name + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n"))
+                .startsWith("HTTP/1.1 414 ");
         String tooLong = "n".repeat(256);
         server.postForm(FILE, "Content-Disposition: form-data; filename=\"" + tooLong + "\"", CONTENT);
-        assertThat(server.get(FILE).headers().firstValue("Content-Disposition")).as("not stored").isEmpty();
+        assertThat(server.get(FILE).headers().firstValue("Content-Disposition"))
+                .as("not stored")
+                .isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "/3,00", "/3,%00%00%00%00%00%00%00%00%00", "/3,01637037d6%00", "/%2e%2e%2f3,01637037d6x", "/3,-1637037d6", "/3,+1637037d6",
-        "/3, 1637037d6", "/3,0x637037d6", "/-3,01637037d6", "/99999999999999999999,01637037d6", "/3,01637037d6_x",
-        "/3,ffffffffffffffff637037d6_1", "/a.b,c", "/3/01637037d6/a/b", "/,", "/3,"
-    })
+    @ValueSource(
+            strings = {
+                "/3,00",
+                "/3,%00%00%00%00%00%00%00%00%00",
+                "/3,01637037d6%00",
+                "/%2e%2e%2f3,01637037d6x",
+                "/3,-1637037d6",
+                "/3,+1637037d6",
+                "/3, 1637037d6",
+                "/3,0x637037d6",
+                "/-3,01637037d6",
+                "/99999999999999999999,01637037d6",
+                "/3,01637037d6_x",
+                "/3,ffffffffffffffff637037d6_1",
+                "/a.b,c",
+                "/3/01637037d6/a/b",
+                "/,",
+                "/3,"
+            })
     void malformedFileIdsAreClientErrors(String path) throws Exception {
         for (String method : new String[] {"GET", "HEAD", "PUT"}) {
             String response = server.raw(method + " " + path.replace(" ", "%20")

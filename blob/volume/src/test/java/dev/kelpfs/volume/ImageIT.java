@@ -84,12 +84,24 @@ class ImageIT {
 
     @ParameterizedTest
     @CsvSource({
-        "width=20, 20x10", "height=10, 20x10", "width=20&height=20, 20x20", "width=10&height=15, 10x15",
-        "width=100&height=10, 100x10", "width=100&height=10&mode=fit, 20x10", "width=10&height=10&mode=fit, 10x5",
-        "width=10&height=15&mode=fill, 10x15", "width=40&height=20, 40x20", "width=100, 40x20", "width=-5, 40x20",
-        "width=x, 40x20", "crop_x1=1&crop_y1=1&crop_x2=4&crop_y2=3, 3x2", "crop_x2=4&crop_y2=3, 4x3",
-        "crop_x1=1&crop_y1=1&crop_x2=41&crop_y2=3, 40x20", "crop_x1=5&crop_x2=4&crop_y2=3, 40x20",
-        "crop_x2=20&crop_y2=20&width=10, 10x10", "mode=fit, 40x20"
+        "width=20, 20x10",
+        "height=10, 20x10",
+        "width=20&height=20, 20x20",
+        "width=10&height=15, 10x15",
+        "width=100&height=10, 100x10",
+        "width=100&height=10&mode=fit, 20x10",
+        "width=10&height=10&mode=fit, 10x5",
+        "width=10&height=15&mode=fill, 10x15",
+        "width=40&height=20, 40x20",
+        "width=100, 40x20",
+        "width=-5, 40x20",
+        "width=x, 40x20",
+        "crop_x1=1&crop_y1=1&crop_x2=4&crop_y2=3, 3x2",
+        "crop_x2=4&crop_y2=3, 4x3",
+        "crop_x1=1&crop_y1=1&crop_x2=41&crop_y2=3, 40x20",
+        "crop_x1=5&crop_x2=4&crop_y2=3, 40x20",
+        "crop_x2=20&crop_y2=20&width=10, 10x10",
+        "mode=fit, 40x20"
     })
     void outputSizesMatchSeaweed(String query, String size) throws Exception {
         server.put(FILE, file(halves(40, 20, BufferedImage.TYPE_INT_RGB), "png"));
@@ -97,17 +109,26 @@ class ImageIT {
         BufferedImage result = image(server.get(FILE + ".png?" + query));
         assertThat(result.getWidth() + "x" + result.getHeight()).isEqualTo(size);
         HttpResponse<byte[]> head = server.send("HEAD", FILE + ".png?" + query, new byte[0]);
-        assertThat(header(head, "Content-Length")).isEqualTo("" + server.get(FILE + ".png?" + query).body().length);
+        assertThat(header(head, "Content-Length"))
+                .isEqualTo("" + server.get(FILE + ".png?" + query).body().length);
     }
 
     @ParameterizedTest
-    @CsvSource({"png, .png, png", "jpg, .jpg, jpeg", "gif, .gif, gif", "png, .jpg, jpeg", "png, .jpeg, jpeg", "gif, .PNG, png"})
+    @CsvSource({
+        "png, .png, png",
+        "jpg, .jpg, jpeg",
+        "gif, .gif, gif",
+        "png, .jpg, jpeg",
+        "png, .jpeg, jpeg",
+        "gif, .PNG, png"
+    })
     void extensionSelectsOutputFormat(String stored, String extension, String result) throws Exception {
         server.put(FILE, file(halves(40, 20, BufferedImage.TYPE_INT_RGB), stored), "Content-Type", "image/x-test");
 
         HttpResponse<byte[]> response = server.get(FILE + extension + "?width=20");
         assertThat(header(response, "Content-Type")).as("as stored").isEqualTo("image/x-test");
-        var readers = ImageIO.getImageReaders(ImageIO.createImageInputStream(new ByteArrayInputStream(response.body())));
+        var readers =
+                ImageIO.getImageReaders(ImageIO.createImageInputStream(new ByteArrayInputStream(response.body())));
         assertThat(readers.next().getFormatName()).isEqualToIgnoringCase(result);
         BufferedImage image = image(response);
         assertThat(image.getRGB(4, 5) >> 16 & 0xff).as("red on the left").isGreaterThan(200);
@@ -133,7 +154,9 @@ class ImageIT {
 
         BufferedImage result = image(server.get(FILE + ".webp?width=20"));
         assertThat(result.getWidth()).isEqualTo(20);
-        assertThat(server.get(FILE + ".webp?crop_x2=4&crop_y2=3").body()).as("not cropped").isEqualTo(webp(40, 20));
+        assertThat(server.get(FILE + ".webp?crop_x2=4&crop_y2=3").body())
+                .as("not cropped")
+                .isEqualTo(webp(40, 20));
     }
 
     @Test
@@ -141,8 +164,11 @@ class ImageIT {
         BufferedImage clear = new BufferedImage(40, 20, BufferedImage.TYPE_INT_ARGB);
         server.put(FILE, file(clear, "png"));
 
-        assertThat(image(server.get(FILE + ".png?width=20")).getRGB(3, 3) >>> 24).isZero();
-        assertThat(image(server.get(FILE + ".jpg?width=20")).getRGB(3, 3) & 0xff).as("white in JPEG").isGreaterThan(250);
+        assertThat(image(server.get(FILE + ".png?width=20")).getRGB(3, 3) >>> 24)
+                .isZero();
+        assertThat(image(server.get(FILE + ".jpg?width=20")).getRGB(3, 3) & 0xff)
+                .as("white in JPEG")
+                .isGreaterThan(250);
     }
 
     @Test
@@ -248,7 +274,9 @@ class ImageIT {
         BufferedImage upright = image(read);
         assertThat(upright.getWidth() + "x" + upright.getHeight()).isEqualTo(size);
         boolean redFirst = (upright.getRGB(4, 4) >> 16 & 0xff) > 200;
-        assertThat(redFirst).as("the left half ends up on the correct side").isEqualTo(orientation == 1 || orientation == 6);
+        assertThat(redFirst)
+                .as("the left half ends up on the correct side")
+                .isEqualTo(orientation == 1 || orientation == 6);
         server.put("/3,03637037d6", new byte[] {1, 2}, "Content-Type", "image/jpeg");
         assertThat(server.get("/3,03637037d6").body()).as("not an image").containsExactly(1, 2);
     }
@@ -256,7 +284,9 @@ class ImageIT {
     /** The image is stored as 80 x 40 pixels and displayed as 40 x 80, with the red left half on top. */
     @ParameterizedTest
     @CsvSource({
-        "width=20&height=40&mode=fit, 20x40, 2, 38", "width=20, 20x40, 2, 38", "crop_x1=0&crop_y1=30&crop_x2=40&crop_y2=80, 40x50, 2, 48",
+        "width=20&height=40&mode=fit, 20x40, 2, 38",
+        "width=20, 20x40, 2, 38",
+        "crop_x1=0&crop_y1=30&crop_x2=40&crop_y2=80, 40x50, 2, 48",
         "crop_x1=0&crop_y1=0&crop_x2=10&crop_y2=80&height=40, 5x40, 2, 38"
     })
     void resizeAndCropRespectExifOrientation(String query, String size, int redRow, int blueRow) throws Exception {
@@ -264,14 +294,19 @@ class ImageIT {
         for (String extension : List.of(".jpg", ".png")) {
             BufferedImage displayed = image(server.get(FILE + extension + "?" + query));
             assertThat(displayed.getWidth() + "x" + displayed.getHeight()).isEqualTo(size);
-            assertThat(displayed.getRGB(2, redRow) >> 16 & 0xff).as("red on top").isGreaterThan(200);
-            assertThat(displayed.getRGB(2, blueRow) >> 16 & 0xff).as("not red below").isLessThan(60);
+            assertThat(displayed.getRGB(2, redRow) >> 16 & 0xff)
+                    .as("red on top")
+                    .isGreaterThan(200);
+            assertThat(displayed.getRGB(2, blueRow) >> 16 & 0xff)
+                    .as("not red below")
+                    .isLessThan(60);
         }
     }
 
     @Test
     void resizePreservesAnimation() throws Exception {
-        byte[] animated = animation(halves(40, 20, BufferedImage.TYPE_INT_RGB), halves(20, 20, BufferedImage.TYPE_INT_RGB));
+        byte[] animated =
+                animation(halves(40, 20, BufferedImage.TYPE_INT_RGB), halves(20, 20, BufferedImage.TYPE_INT_RGB));
         server.put(FILE, animated);
         byte[] small = server.get(FILE + ".gif?width=10").body();
         ImageReader reader = ImageIO.getImageReadersByFormatName("gif").next();
@@ -295,10 +330,18 @@ class ImageIT {
 
     private static byte[] withOrientation(byte[] jpeg, int orientation) {
         ByteBuffer exif = ByteBuffer.allocate(2 + 2 + 6 + 8 + 2 + 12 + 4);
-        exif.putShort((short) 0xffe1).putShort((short) (exif.capacity() - 2)).put("Exif\0\0".getBytes(StandardCharsets.US_ASCII))
-                .put("MM\0*".getBytes(StandardCharsets.US_ASCII)).putInt(8)
-                .putShort((short) 1).putShort((short) 0x112).putShort((short) 3).putInt(1).putShort((short) orientation)
-                .putShort((short) 0).putInt(0);
+        exif.putShort((short) 0xffe1)
+                .putShort((short) (exif.capacity() - 2))
+                .put("Exif\0\0".getBytes(StandardCharsets.US_ASCII))
+                .put("MM\0*".getBytes(StandardCharsets.US_ASCII))
+                .putInt(8)
+                .putShort((short) 1)
+                .putShort((short) 0x112)
+                .putShort((short) 3)
+                .putInt(1)
+                .putShort((short) orientation)
+                .putShort((short) 0)
+                .putInt(0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(jpeg, 0, 2);
         out.writeBytes(exif.array());
@@ -309,7 +352,11 @@ class ImageIT {
     private static byte[] pngHead(int width, int height) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         file.writeBytes(HexFormat.of().parseHex("89504e470d0a1a0a"));
-        byte[] head = ByteBuffer.allocate(13).putInt(width).putInt(height).put(new byte[] {8, 2, 0, 0, 0}).array();
+        byte[] head = ByteBuffer.allocate(13)
+                .putInt(width)
+                .putInt(height)
+                .put(new byte[] {8, 2, 0, 0, 0})
+                .array();
         chunk(file, "IHDR", head);
         chunk(file, "IDAT", new byte[] {1});
         chunk(file, "IEND", new byte[0]);
@@ -329,11 +376,24 @@ class ImageIT {
     }
 
     private static byte[] gifHead(int width, int height) {
-        return ByteBuffer.allocate(40).order(ByteOrder.LITTLE_ENDIAN)
-                .put("GIF89a".getBytes(StandardCharsets.US_ASCII)).putShort((short) width).putShort((short) height)
+        return ByteBuffer.allocate(40)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put("GIF89a".getBytes(StandardCharsets.US_ASCII))
+                .putShort((short) width)
+                .putShort((short) height)
                 .put(new byte[] {(byte) 0x80, 0, 0, 0, 0, 0, -1, -1, -1})
-                .put((byte) 0x2c).putShort((short) 0).putShort((short) 0).putShort((short) width).putShort((short) height)
-                .put((byte) 0).put((byte) 2).put((byte) 1).put((byte) 0).put((byte) 0).put((byte) 0x3b).array();
+                .put((byte) 0x2c)
+                .putShort((short) 0)
+                .putShort((short) 0)
+                .putShort((short) width)
+                .putShort((short) height)
+                .put((byte) 0)
+                .put((byte) 2)
+                .put((byte) 1)
+                .put((byte) 0)
+                .put((byte) 0)
+                .put((byte) 0x3b)
+                .array();
     }
 
     private static byte[] jpegHead(int width, int height) throws IOException {

@@ -38,7 +38,8 @@ class InProcessFilesIT {
     @BeforeEach
     void start(TestDirectory directory) throws IOException {
         server = RunningServer.start(
-                directory.path(), config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
+                directory.path(),
+                config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
         server.allocate(3);
         files = server.server().offered(InProcessFiles.class).orElseThrow();
     }
@@ -61,7 +62,8 @@ class InProcessFilesIT {
     private Optional<byte[]> read(FileId id, long from, int count) throws IOException, InterruptedException {
         Optional<UncompressedContent> found = files.open(id, count);
         if (found.isEmpty()) return Optional.empty();
-        try (UncompressedContent content = found.get(); InputStream in = content.open(from)) {
+        try (UncompressedContent content = found.get();
+                InputStream in = content.open(from)) {
             return Optional.of(in.readNBytes(count));
         }
     }
@@ -98,10 +100,15 @@ class InProcessFilesIT {
         assertThat(read(OTHER_COOKIE, 0, 10)).isEmpty();
         assertThat(files.delete(OTHER_COOKIE)).isFalse();
         assertThatThrownBy(() -> files.store(file(OTHER_COOKIE, content(7))))
-                .isInstanceOf(IOException.class).hasMessageContaining("cookie");
-        assertThatThrownBy(() -> files.store(file(FileId.parse("4,01637037d6"), content(7)))).hasMessageContaining("not on this server");
-        server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
-        assertThatThrownBy(() -> files.store(file(FileId.parse("3,02637037d6"), content(7)))).hasMessageContaining("read only");
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("cookie");
+        assertThatThrownBy(() -> files.store(file(FileId.parse("4,01637037d6"), content(7))))
+                .hasMessageContaining("not on this server");
+        server.admin()
+                .volumeMarkReadonly(
+                        VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
+        assertThatThrownBy(() -> files.store(file(FileId.parse("3,02637037d6"), content(7))))
+                .hasMessageContaining("read only");
         assertThat(files.delete(ID)).isFalse();
         assertThat(server.get("/" + ID).body()).isEqualTo(content(100));
     }
@@ -120,12 +127,23 @@ class InProcessFilesIT {
     void returnsEmptyAtDownloadLimit(TestDirectory directory) throws Exception {
         Limits defaults = Limits.DEFAULT;
         Limits one = new Limits(
-                defaults.fileBytes(), 0, 50, defaults.uploadWait(), Duration.ofMillis(1), defaults.idle(), defaults.bodyMemoryBytes(),
-                defaults.imageMemoryBytes(), defaults.manifestMemoryBytes(), 0, 0, defaults.backgroundScrubBytesPerSecond());
+                defaults.fileBytes(),
+                0,
+                50,
+                defaults.uploadWait(),
+                Duration.ofMillis(1),
+                defaults.idle(),
+                defaults.bodyMemoryBytes(),
+                defaults.imageMemoryBytes(),
+                defaults.manifestMemoryBytes(),
+                0,
+                0,
+                defaults.backgroundScrubBytesPerSecond());
         try (RunningServer limited = RunningServer.start(
                 Files.createDirectory(directory.resolve("limited")), config -> config.withLimits(one))) {
             limited.allocate(3);
-            InProcessFiles limitedFiles = limited.server().offered(InProcessFiles.class).orElseThrow();
+            InProcessFiles limitedFiles =
+                    limited.server().offered(InProcessFiles.class).orElseThrow();
             limitedFiles.store(file(ID, content(100)));
             try (UncompressedContent first = limitedFiles.open(ID, 100).orElseThrow()) {
                 assertThat(limitedFiles.open(ID, 100)).isEmpty();

@@ -55,7 +55,11 @@ class ManifestIT {
         Arrays.fill(content, FIRST + SECOND, content.length, (byte) 'x');
         target.put("/3,01637037d6", Arrays.copyOfRange(content, 0, FIRST));
         target.put("/3,02637037d6", Arrays.copyOfRange(content, FIRST, FIRST + SECOND));
-        target.put("/3,03637037d6", Arrays.copyOfRange(content, FIRST + SECOND, content.length), "Content-Type", "text/plain");
+        target.put(
+                "/3,03637037d6",
+                Arrays.copyOfRange(content, FIRST + SECOND, content.length),
+                "Content-Type",
+                "text/plain");
         return content;
     }
 
@@ -76,7 +80,9 @@ class ManifestIT {
     /** Stores a manifest without validation, as a SeaweedFS server would. */
     private void putUnchecked(String path, String json) throws Exception {
         byte[] content = json.getBytes(StandardCharsets.UTF_8);
-        assertThat(server.put(path + "?cm=true&type=replicate", content, "Content-Type", "application/json").statusCode()).isEqualTo(201);
+        assertThat(server.put(path + "?cm=true&type=replicate", content, "Content-Type", "application/json")
+                        .statusCode())
+                .isEqualTo(201);
     }
 
     private HttpResponse<byte[]> putManifest(String path, String json) throws Exception {
@@ -112,7 +118,9 @@ class ManifestIT {
         putManifest(WHOLE, threeChunks(3));
         int dash = range.indexOf('-');
         int end = range.endsWith("-") || dash == 0 ? content.length : Integer.parseInt(range.substring(dash + 1)) + 1;
-        int start = dash == 0 ? content.length - Integer.parseInt(range.substring(1)) : Integer.parseInt(range.substring(0, dash));
+        int start = dash == 0
+                ? content.length - Integer.parseInt(range.substring(1))
+                : Integer.parseInt(range.substring(0, dash));
 
         HttpResponse<byte[]> part = server.get(WHOLE, "Range", "bytes=" + range);
         assertThat(part.statusCode()).isEqualTo(206);
@@ -125,7 +133,8 @@ class ManifestIT {
     void supportsNestedManifests() throws Exception {
         byte[] content = uploadChunks(server);
         putManifest(WHOLE, threeChunks(3));
-        putManifest("/3,11637037d6", manifest(chunk("3,10637037d6", 0, 700_000), chunk("3,01637037d6", 700_000, FIRST)));
+        putManifest(
+                "/3,11637037d6", manifest(chunk("3,10637037d6", 0, 700_000), chunk("3,01637037d6", 700_000, FIRST)));
 
         byte[] twice = server.get("/3,11637037d6").body();
         assertThat(Arrays.copyOf(twice, content.length)).isEqualTo(content);
@@ -168,9 +177,13 @@ class ManifestIT {
         putManifest(WHOLE, manifest(chunk("3,05637037d6", 0, 10)));
         assertThat(server.get(WHOLE).statusCode()).isEqualTo(500);
         assertThat(text(server.get(WHOLE))).contains("Read chunk needle error: [404] 3,05637037d6");
-        assertThat(server.send("HEAD", WHOLE, new byte[0]).statusCode()).as("HEAD does not fetch chunks").isEqualTo(200);
+        assertThat(server.send("HEAD", WHOLE, new byte[0]).statusCode())
+                .as("HEAD does not fetch chunks")
+                .isEqualTo(200);
         putManifest("/3,11637037d6", manifest(chunk("3,01637037d6", 0, 10)));
-        assertThat(text(server.get("/3,11637037d6"))).contains("has 300000 bytes").contains("specifies 10");
+        assertThat(text(server.get("/3,11637037d6")))
+                .contains("has 300000 bytes")
+                .contains("specifies 10");
         putUnchecked("/3,12637037d6", manifest(chunk("3,01637037d6", 5, FIRST)));
         assertThat(text(server.get("/3,12637037d6"))).startsWith("Invalid range");
         putManifest("/3,13637037d6", manifest(chunk("9,01637037d6", 0, 5)));
@@ -180,9 +193,17 @@ class ManifestIT {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "no json", "[]", "{\"chunks\":5}", "{\"chunks\":[5]}", "{\"chunks\":[{\"size\":-1}]}", "{\"name\":5}", "{} x"
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "no json",
+                "[]",
+                "{\"chunks\":5}",
+                "{\"chunks\":[5]}",
+                "{\"chunks\":[{\"size\":-1}]}",
+                "{\"name\":5}",
+                "{} x"
+            })
     void rejectsInvalidManifest(String content) throws Exception {
         HttpResponse<byte[]> rejected = putManifest(WHOLE, content);
         assertThat(rejected.statusCode()).isEqualTo(400);
@@ -190,14 +211,18 @@ class ManifestIT {
         assertThat(server.get(WHOLE).statusCode()).isEqualTo(404);
 
         putUnchecked(WHOLE, content);
-        assertThat(text(server.get(WHOLE))).as("an invalid manifest that is already stored is served as a regular file").isEqualTo(content);
+        assertThat(text(server.get(WHOLE)))
+                .as("an invalid manifest that is already stored is served as a regular file")
+                .isEqualTo(content);
         assertThat(server.delete(WHOLE).statusCode()).isEqualTo(202);
         assertThat(server.get(WHOLE).statusCode()).isEqualTo(404);
     }
 
     @Test
     void requiresContiguousChunksFromOffsetZero() throws Exception {
-        for (String wrong : List.of(manifest(chunk("3,01637037d6", 5, 10)), manifest(chunk("nonsense", 0, 5)),
+        for (String wrong : List.of(
+                manifest(chunk("3,01637037d6", 5, 10)),
+                manifest(chunk("nonsense", 0, 5)),
                 manifest(chunk("3,01637037d6", 0, 10), chunk("3,02637037d6", 11, 10)),
                 manifest(chunk("3,01637037d6", 0, 10), chunk("3,02637037d6", 9, 10)))) {
             assertThat(putManifest(WHOLE, wrong).statusCode()).as(wrong).isEqualTo(400);
@@ -231,7 +256,9 @@ class ManifestIT {
         putManifest(WHOLE, threeChunks(3));
         putManifest("/3,11637037d6", "{\"size\":700007,\"chunks\":[" + chunk("3,10637037d6", 0, 700_000) + "]}");
 
-        assertThat(server.delete("/3,11637037d7").statusCode()).as("wrong cookie").isEqualTo(400);
+        assertThat(server.delete("/3,11637037d7").statusCode())
+                .as("wrong cookie")
+                .isEqualTo(400);
         HttpResponse<byte[]> deleted = server.delete("/3,11637037d6");
         assertThat(deleted.statusCode()).isEqualTo(202);
         assertThat(text(deleted)).isEqualTo("{\"size\":700007}");
@@ -248,27 +275,33 @@ class ManifestIT {
         HttpResponse<byte[]> rejected = server.delete(WHOLE);
         assertThat(rejected.statusCode()).isEqualTo(500);
         assertThat(server.get(WHOLE + "?cm=false").statusCode()).isEqualTo(200);
-        assertThat(server.get("/3,01637037d6").statusCode()).as("no chunk was deleted").isEqualTo(200);
+        assertThat(server.get("/3,01637037d6").statusCode())
+                .as("no chunk was deleted")
+                .isEqualTo(200);
 
         putManifest("/3,11637037d6", manifest(chunk("9,01637037d6", 0, 5)));
         HttpResponse<byte[]> unknown = server.delete("/3,11637037d6");
         assertThat(unknown.statusCode()).isEqualTo(500);
         assertThat(text(unknown)).contains("Delete chunks error: ");
         putManifest("/3,12637037d6", manifest(chunk("3,05637037d6", 0, 5)));
-        assertThat(server.delete("/3,12637037d6").statusCode()).as("a missing chunk is not an error").isEqualTo(202);
+        assertThat(server.delete("/3,12637037d6").statusCode())
+                .as("a missing chunk is not an error")
+                .isEqualTo(202);
     }
 
     @Test
     void fetchesAndDeletesRemoteChunks() throws Exception {
         byte[] content = uploadChunks(server);
         server.close();
-        SecuritySettings keys = new SecuritySettings(TokenSettings.of("write-key", "read-key"), TokenSettings.NONE, List.of());
+        SecuritySettings keys =
+                new SecuritySettings(TokenSettings.of("write-key", "read-key"), TokenSettings.NONE, List.of());
         server = RunningServer.start(directory.path(), config -> config.withSecurity(keys));
         ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
         try (RpcRuntime runtime = RpcRuntime.start(1, handlers);
                 FakeMaster master = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
-                RunningServer near = RunningServer.start(Files.createDirectory(directory.resolve("near")), config ->
-                        config.withMasters(List.of(master.address())).withSecurity(keys))) {
+                RunningServer near = RunningServer.start(
+                        Files.createDirectory(directory.resolve("near")),
+                        config -> config.withMasters(List.of(master.address())).withSecurity(keys))) {
             master.setVolumeLocations(server.address().http());
             near.allocate(4);
             String write = Tokens.bearer("write-key", "4,10637037d6");
@@ -276,12 +309,16 @@ class ManifestIT {
             near.put("/4,10637037d6?cm=true", threeChunks(3).getBytes(StandardCharsets.UTF_8), "Authorization", write);
 
             assertThat(near.get("/4,10637037d6", "Authorization", read).body()).isEqualTo(content);
-            assertThat(near.get("/4,10637037d6", "Authorization", read, "Range", "bytes=299990-300009").body())
+            assertThat(near.get("/4,10637037d6", "Authorization", read, "Range", "bytes=299990-300009")
+                            .body())
                     .isEqualTo(Arrays.copyOfRange(content, 299_990, 300_010));
-            assertThat(near.delete("/4,10637037d6", "Authorization", write).statusCode()).isEqualTo(202);
+            assertThat(near.delete("/4,10637037d6", "Authorization", write).statusCode())
+                    .isEqualTo(202);
             for (String gone : List.of("3,01637037d6", "3,02637037d6", "3,03637037d6")) {
-                assertThat(server.get("/" + gone, "Authorization", Tokens.bearer("read-key", gone)).statusCode())
-                        .as(gone).isEqualTo(404);
+                assertThat(server.get("/" + gone, "Authorization", Tokens.bearer("read-key", gone))
+                                .statusCode())
+                        .as(gone)
+                        .isEqualTo(404);
             }
         } finally {
             handlers.shutdownNow();
@@ -294,20 +331,28 @@ class ManifestIT {
         try (RpcRuntime runtime = RpcRuntime.start(1, handlers);
                 FakeMaster nearMaster = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
                 FakeMaster farMaster = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
-                RunningServer near = RunningServer.start(Files.createDirectory(directory.resolve("near")), config ->
-                        config.withMasters(List.of(nearMaster.address())));
-                RunningServer far = RunningServer.start(Files.createDirectory(directory.resolve("far")), config ->
-                        config.withMasters(List.of(farMaster.address())))) {
+                RunningServer near = RunningServer.start(
+                        Files.createDirectory(directory.resolve("near")),
+                        config -> config.withMasters(List.of(nearMaster.address())));
+                RunningServer far = RunningServer.start(
+                        Files.createDirectory(directory.resolve("far")),
+                        config -> config.withMasters(List.of(farMaster.address())))) {
             nearMaster.setVolumeLocations(far.address().http());
             farMaster.setVolumeLocations(near.address().http());
             near.allocate(4);
             far.allocate(5);
-            near.put("/4,01637037d6?cm=true", manifest(chunk("5,01637037d6", 0, 5)).getBytes(StandardCharsets.UTF_8));
-            far.put("/5,01637037d6?cm=true", manifest(chunk("4,01637037d6", 0, 5)).getBytes(StandardCharsets.UTF_8));
+            near.put(
+                    "/4,01637037d6?cm=true",
+                    manifest(chunk("5,01637037d6", 0, 5)).getBytes(StandardCharsets.UTF_8));
+            far.put(
+                    "/5,01637037d6?cm=true",
+                    manifest(chunk("4,01637037d6", 0, 5)).getBytes(StandardCharsets.UTF_8));
 
             assertThat(near.get("/4,01637037d6").statusCode()).isEqualTo(500);
             assertThat(near.delete("/4,01637037d6").statusCode()).isEqualTo(500);
-            assertThat(near.get("/4,01637037d6?cm=false").statusCode()).as("kept").isEqualTo(200);
+            assertThat(near.get("/4,01637037d6?cm=false").statusCode())
+                    .as("kept")
+                    .isEqualTo(200);
         } finally {
             handlers.shutdownNow();
         }

@@ -33,13 +33,25 @@ class ManyImagesIT {
     private static final int HEIGHT = 1500;
     /** Crops off only the first column. The result is large because noise is incompressible. */
     private static final String LARGE = FILE + ".png?crop_x1=1&crop_x2=" + WIDTH + "&crop_y2=" + HEIGHT;
+
     private static final String SMALL = FILE + ".png?width=20";
 
-    private static RunningServer start(TestDirectory directory, long imageMemoryBytes, Duration timeout) throws Exception {
+    private static RunningServer start(TestDirectory directory, long imageMemoryBytes, Duration timeout)
+            throws Exception {
         Limits defaults = Limits.DEFAULT;
         Limits limits = new Limits(
-                defaults.fileBytes(), 0, 0, timeout, timeout, defaults.idle(), defaults.bodyMemoryBytes(), imageMemoryBytes,
-                defaults.manifestMemoryBytes(), 0, 0, 0);
+                defaults.fileBytes(),
+                0,
+                0,
+                timeout,
+                timeout,
+                defaults.idle(),
+                defaults.bodyMemoryBytes(),
+                imageMemoryBytes,
+                defaults.manifestMemoryBytes(),
+                0,
+                0,
+                0);
         RunningServer server = RunningServer.start(directory.path(), config -> config.withLimits(limits));
         server.allocate(3);
         assertThat(server.put(FILE, noise()).statusCode()).isEqualTo(201);
@@ -80,9 +92,14 @@ class ManyImagesIT {
                 HttpResponse<byte[]> rejected = server.get(LARGE);
                 assertThat(rejected.statusCode()).isEqualTo(503);
                 assertThat(header(rejected, "Retry-After")).isEqualTo("1");
-                assertThat(server.get(SMALL).statusCode()).as("a smaller image still fits").isEqualTo(200);
+                assertThat(server.get(SMALL).statusCode())
+                        .as("a smaller image still fits")
+                        .isEqualTo(200);
             }
-            Await.until("the memory reservation is released", Await.MAX_TIMEOUT, () -> server.get(LARGE).statusCode() == 200);
+            Await.until(
+                    "the memory reservation is released",
+                    Await.MAX_TIMEOUT,
+                    () -> server.get(LARGE).statusCode() == 200);
         }
     }
 }

@@ -23,7 +23,9 @@ class ManyManifestsIT {
     private static byte[] manifest(int chunks) {
         StringBuilder json = new StringBuilder("{\"chunks\":[");
         for (long i = 0; i < chunks; i++) {
-            json.append(i == 0 ? "" : ",").append("{\"fid\":\"3,01637037d6\",\"offset\":").append(i * CHUNK_BYTES)
+            json.append(i == 0 ? "" : ",")
+                    .append("{\"fid\":\"3,01637037d6\",\"offset\":")
+                    .append(i * CHUNK_BYTES)
                     .append(",\"size\":" + CHUNK_BYTES + "}");
         }
         return json.append("]}").toString().getBytes(StandardCharsets.UTF_8);
@@ -33,8 +35,18 @@ class ManyManifestsIT {
     void limitsTotalManifestMemory(TestDirectory directory) throws Exception {
         Limits defaults = Limits.DEFAULT;
         Limits limits = new Limits(
-                defaults.fileBytes(), 0, 0, defaults.uploadWait(), defaults.downloadWait(), defaults.idle(), defaults.bodyMemoryBytes(),
-                defaults.imageMemoryBytes(), 3000, 0, 0, 0);
+                defaults.fileBytes(),
+                0,
+                0,
+                defaults.uploadWait(),
+                defaults.downloadWait(),
+                defaults.idle(),
+                defaults.bodyMemoryBytes(),
+                defaults.imageMemoryBytes(),
+                3000,
+                0,
+                0,
+                0);
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withLimits(limits))) {
             server.allocate(3);
             server.put("/3,01637037d6", new byte[CHUNK_BYTES]);
@@ -50,13 +62,18 @@ class ManyManifestsIT {
                 HttpResponse<byte[]> rejected = server.get(LONG);
                 assertThat(rejected.statusCode()).isEqualTo(503);
                 assertThat(header(rejected, "Retry-After")).isEqualTo("1");
-                assertThat(server.get(SHORT).body()).as("a short manifest still fits").hasSize(CHUNK_BYTES);
+                assertThat(server.get(SHORT).body())
+                        .as("a short manifest still fits")
+                        .hasSize(CHUNK_BYTES);
             }
-            Await.until("the manifest's memory is released", Await.MAX_TIMEOUT,
+            Await.until(
+                    "the manifest's memory is released",
+                    Await.MAX_TIMEOUT,
                     () -> server.get(LONG, "Range", "bytes=0-0").statusCode() == 206);
             for (int i = 0; i < 3; i++) {
                 assertThat(server.send("HEAD", LONG, new byte[0]).statusCode()).isEqualTo(200);
-                assertThat(server.get(LONG, "Range", "bytes=99999999999-").statusCode()).isEqualTo(416);
+                assertThat(server.get(LONG, "Range", "bytes=99999999999-").statusCode())
+                        .isEqualTo(416);
                 assertThat(server.get(LONG, "Range", "bytes=0-0").statusCode()).isEqualTo(206);
             }
             assertThat(server.delete(LONG).statusCode()).isEqualTo(202);

@@ -44,7 +44,9 @@ class NeedleCallsIT {
         server = RunningServer.start(directory);
         server.allocate(3);
         server.allocate(4);
-        assertThat(server.put(FILE + "?ts=1700000000&ttl=7d", CONTENT, "Content-Type", "image/x-own").statusCode()).isEqualTo(201);
+        assertThat(server.put(FILE + "?ts=1700000000&ttl=7d", CONTENT, "Content-Type", "image/x-own")
+                        .statusCode())
+                .isEqualTo(201);
     }
 
     @AfterEach
@@ -53,27 +55,48 @@ class NeedleCallsIT {
     }
 
     private VolumeNeedleStatusResponse status(int volume, long key) {
-        return server.admin().volumeNeedleStatus(
-                VolumeNeedleStatusRequest.newBuilder().setVolumeId(volume).setNeedleId(key).build());
+        return server.admin()
+                .volumeNeedleStatus(VolumeNeedleStatusRequest.newBuilder()
+                        .setVolumeId(volume)
+                        .setNeedleId(key)
+                        .build());
     }
 
     private ByteString read(int volume, long offset, int size) {
-        return server.admin().readNeedleBlob(ReadNeedleBlobRequest.newBuilder()
-                .setVolumeId(volume).setOffset(offset).setSize(size).build()).getNeedleBlob();
+        return server.admin()
+                .readNeedleBlob(ReadNeedleBlobRequest.newBuilder()
+                        .setVolumeId(volume)
+                        .setOffset(offset)
+                        .setSize(size)
+                        .build())
+                .getNeedleBlob();
     }
 
     private void write(int volume, long key, int size, ByteString blob) {
-        server.admin().writeNeedleBlob(WriteNeedleBlobRequest.newBuilder()
-                .setVolumeId(volume).setNeedleId(key).setSize(size).setNeedleBlob(blob).build());
+        server.admin()
+                .writeNeedleBlob(WriteNeedleBlobRequest.newBuilder()
+                        .setVolumeId(volume)
+                        .setNeedleId(key)
+                        .setSize(size)
+                        .setNeedleBlob(blob)
+                        .build());
     }
 
     private ReadNeedleMetaResponse meta(long key, long offset, int size) {
-        return server.admin().readNeedleMeta(ReadNeedleMetaRequest.newBuilder()
-                .setVolumeId(3).setNeedleId(key).setOffset(offset).setSize(size).build());
+        return server.admin()
+                .readNeedleMeta(ReadNeedleMetaRequest.newBuilder()
+                        .setVolumeId(3)
+                        .setNeedleId(key)
+                        .setOffset(offset)
+                        .setSize(size)
+                        .build());
     }
 
     private long bytes(int volume) {
-        return server.admin().volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(volume).build()).getVolumeSize();
+        return server.admin()
+                .volumeStatus(
+                        VolumeStatusRequest.newBuilder().setVolumeId(volume).build())
+                .getVolumeSize();
     }
 
     @Test
@@ -95,13 +118,16 @@ class NeedleCallsIT {
         ByteString blob = read(3, 8, status.getSize());
         write(4, 1, status.getSize(), blob);
         assertThat(server.get("/4,01637037d6").body()).isEqualTo(CONTENT);
-        assertThat(server.get("/4,01637037d6").headers().firstValue("Content-Type")).hasValue("image/x-own");
+        assertThat(server.get("/4,01637037d6").headers().firstValue("Content-Type"))
+                .hasValue("image/x-own");
         assertThat(status(4, 1)).isEqualTo(status);
         long once = bytes(4);
         write(4, 1, status.getSize(), blob);
         assertThat(bytes(4)).as("identical record is not rewritten").isEqualTo(once);
         write(4, 0x2a, status.getSize(), blob);
-        assertThat(server.get("/4,2a637037d6").body()).as("under a different key").isEqualTo(CONTENT);
+        assertThat(server.get("/4,2a637037d6").body())
+                .as("under a different key")
+                .isEqualTo(CONTENT);
     }
 
     /**
@@ -110,8 +136,15 @@ class NeedleCallsIT {
      * @return whether the file was changed
      */
     private boolean change(long expectedEntry, ByteString record, int size) {
-        return server.volumes().changeRecord(RecordChange.newBuilder().setVolumeId(4).setKey(1).setExpectedEntry(expectedEntry)
-                .setRecord(record).setBodyBytes(size).build()).getChanged();
+        return server.volumes()
+                .changeRecord(RecordChange.newBuilder()
+                        .setVolumeId(4)
+                        .setKey(1)
+                        .setExpectedEntry(expectedEntry)
+                        .setRecord(record)
+                        .setBodyBytes(size)
+                        .build())
+                .getChanged();
     }
 
     @Test
@@ -131,12 +164,18 @@ class NeedleCallsIT {
         assertThat(change(IndexEntry.of(at, size), old, size)).isTrue();
         assertThat(server.get(file).body()).isEqualTo(CONTENT);
         long last = bytes(4);
-        assertThat(change(IndexEntry.of(at, size), ByteString.EMPTY, 0)).as("stale entry from the first write").isFalse();
-        assertThat(change(IndexEntry.of(last - (last - at) / 2, size), ByteString.EMPTY, 0)).isTrue();
+        assertThat(change(IndexEntry.of(at, size), ByteString.EMPTY, 0))
+                .as("stale entry from the first write")
+                .isFalse();
+        assertThat(change(IndexEntry.of(last - (last - at) / 2, size), ByteString.EMPTY, 0))
+                .isTrue();
         assertThat(server.get(file).statusCode()).isEqualTo(404);
-        assertThat(change(IndexEntry.ABSENT, old, size)).as("deleted in the meantime").isFalse();
+        assertThat(change(IndexEntry.ABSENT, old, size))
+                .as("deleted in the meantime")
+                .isFalse();
         assertThat(server.get(file).statusCode()).isEqualTo(404);
-        assertThatThrownBy(() -> change(IndexEntry.ABSENT, old, size - 1)).hasMessageContaining("not a valid record of");
+        assertThatThrownBy(() -> change(IndexEntry.ABSENT, old, size - 1))
+                .hasMessageContaining("not a valid record of");
     }
 
     @Test
@@ -168,9 +207,12 @@ class NeedleCallsIT {
         assertThatThrownBy(() -> write(4, 0, size, blob)).hasMessageContaining("needle id must not be 0");
         byte[] corrupt = blob.toByteArray();
         corrupt[1000] ^= 1;
-        assertThatThrownBy(() -> write(4, 1, size, ByteString.copyFrom(corrupt))).hasMessageContaining("checksum");
+        assertThatThrownBy(() -> write(4, 1, size, ByteString.copyFrom(corrupt)))
+                .hasMessageContaining("checksum");
         assertThat(bytes(4)).isEqualTo(8);
-        server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(4).build());
+        server.admin()
+                .volumeMarkReadonly(
+                        VolumeMarkReadonlyRequest.newBuilder().setVolumeId(4).build());
         assertThatThrownBy(() -> write(4, 1, size, blob)).hasMessageContaining("read-only");
     }
 
@@ -187,8 +229,14 @@ class NeedleCallsIT {
         }
         assertThatThrownBy(() -> read(3, 8, size)).hasMessageContaining("checksum");
         assertThatThrownBy(() -> status(3, 1)).hasMessageContaining("checksum");
-        server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).setPersist(true).build());
-        server.admin().volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(3).build());
+        server.admin()
+                .volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
+                        .setVolumeId(3)
+                        .setPersist(true)
+                        .build());
+        server.admin()
+                .volumeMarkWritable(
+                        VolumeMarkWritableRequest.newBuilder().setVolumeId(3).build());
         write(3, 1, size, good);
         assertThat(server.get(FILE).body()).isEqualTo(CONTENT);
     }

@@ -49,9 +49,15 @@ class ReadIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        FILE, FILE + ".txt", "/3/01637037d6", "/3/01637037d6.txt", "/3/01637037d6/name.txt", "/3%2C01637037d6"
-    })
+    @ValueSource(
+            strings = {
+                FILE,
+                FILE + ".txt",
+                "/3/01637037d6",
+                "/3/01637037d6.txt",
+                "/3/01637037d6/name.txt",
+                "/3%2C01637037d6"
+            })
     void acceptsAllUrlForms(String path) throws Exception {
         server.put(FILE, LETTERS);
 
@@ -71,8 +77,16 @@ class ReadIT {
 
     @ParameterizedTest
     @CsvSource({
-        "'/invalid,needle', 400", "/not-a-vid/not-a-fid, 400", "/, 400", "/3, 400", "/a/b/c/d, 400", "/stats/counter, 400",
-        "/metrics, 400", "'/4,01637037d6', 404", "'/3,02637037d6', 404", "'/3,01637037d7', 404"
+        "'/invalid,needle', 400",
+        "/not-a-vid/not-a-fid, 400",
+        "/, 400",
+        "/3, 400",
+        "/a/b/c/d, 400",
+        "/stats/counter, 400",
+        "/metrics, 400",
+        "'/4,01637037d6', 404",
+        "'/3,02637037d6', 404",
+        "'/3,01637037d7', 404"
     })
     void explainsInvalidOrMissingFileId(String path, int status) throws Exception {
         server.put(FILE, LETTERS);
@@ -81,25 +95,30 @@ class ReadIT {
         assertThat(response.statusCode()).isEqualTo(status);
         String text = new String(response.body(), StandardCharsets.UTF_8);
         if (status == 404) assertThat(text).startsWith("volume ");
-        else assertThat(text).startsWith("{\"error\":\"invalid file id in path: ").contains("such as /3,01637037d6");
+        else
+            assertThat(text)
+                    .startsWith("{\"error\":\"invalid file id in path: ")
+                    .contains("such as /3,01637037d6");
         assertThat(header(response, "X-Amz-Request-Id")).hasSizeGreaterThanOrEqualTo(16);
         assertThat(header(response, "Server")).isEqualTo("SeaweedFS Volume 30GB 4.44");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "bytes=0-4     | 206 | bytes 0-4/16   | abcde",
-        "bytes=10-     | 206 | bytes 10-15/16 | klmnop",
-        "bytes=-3      | 206 | bytes 13-15/16 | nop",
-        "bytes=-99     | 206 | bytes 0-15/16  | abcdefghijklmnop",
-        "bytes=14-99   | 206 | bytes 14-15/16 | op",
-        "bytes=17-     | 416 | bytes */16     | 'invalid range\n'",
-        "bytes=5-2     | 416 | bytes */16     | 'invalid range\n'",
-        "bytes=2-3,20- | 206 | bytes 2-3/16   | cd",
-        "pages=1-2     | 200 | ''             | abcdefghijklmnop",
-        "bytes=0-10,5-15 | 200 | ''           | abcdefghijklmnop",
-        "bytes=        | 200 | ''             | abcdefghijklmnop",
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "bytes=0-4     | 206 | bytes 0-4/16   | abcde",
+                "bytes=10-     | 206 | bytes 10-15/16 | klmnop",
+                "bytes=-3      | 206 | bytes 13-15/16 | nop",
+                "bytes=-99     | 206 | bytes 0-15/16  | abcdefghijklmnop",
+                "bytes=14-99   | 206 | bytes 14-15/16 | op",
+                "bytes=17-     | 416 | bytes */16     | 'invalid range\n'",
+                "bytes=5-2     | 416 | bytes */16     | 'invalid range\n'",
+                "bytes=2-3,20- | 206 | bytes 2-3/16   | cd",
+                "pages=1-2     | 200 | ''             | abcdefghijklmnop",
+                "bytes=0-10,5-15 | 200 | ''           | abcdefghijklmnop",
+                "bytes=        | 200 | ''             | abcdefghijklmnop",
+            })
     void servesRequestedRange(String range, int status, String contentRange, String body) throws Exception {
         server.put(FILE, LETTERS);
 
@@ -119,7 +138,10 @@ class ReadIT {
             HttpResponse<byte[]> partial = server.get(FILE, "Range", "bytes=0-3");
             String tag = header(partial, "ETag");
             for (String same : List.of(tag, " " + tag, header(partial, "Last-Modified"))) {
-                assertThat(server.get(FILE, "Range", "bytes=4-5", "If-Range", same).statusCode()).as(same).isEqualTo(206);
+                assertThat(server.get(FILE, "Range", "bytes=4-5", "If-Range", same)
+                                .statusCode())
+                        .as(same)
+                        .isEqualTo(206);
             }
             for (String other : List.of("\"12345678\"", "W/" + tag, "Tue, 14 Nov 2023 22:13:21 GMT", "x")) {
                 HttpResponse<byte[]> whole = server.get(FILE, "Range", "bytes=4-5", "If-Range", other);
@@ -127,7 +149,9 @@ class ReadIT {
                 assertThat(whole.body()).isEqualTo(content);
                 assertThat(header(whole, "Content-Range")).isEmpty();
             }
-            assertThat(server.get(FILE, "If-Range", tag).statusCode()).as("no Range header").isEqualTo(200);
+            assertThat(server.get(FILE, "If-Range", tag).statusCode())
+                    .as("no Range header")
+                    .isEqualTo(200);
         }
     }
 
@@ -140,9 +164,10 @@ class ReadIT {
         assertThat(response.statusCode()).isEqualTo(206);
         assertThat(type).startsWith("multipart/byteranges; boundary=");
         String boundary = type.substring(type.indexOf('=') + 1);
-        assertThat(text(response)).isEqualTo("--" + boundary + "\r\nContent-Range: bytes 0-1/16\r\nContent-Type: text/x\r\n\r\nab"
-                + "\r\n--" + boundary + "\r\nContent-Range: bytes 4-5/16\r\nContent-Type: text/x\r\n\r\nef"
-                + "\r\n--" + boundary + "--\r\n");
+        assertThat(text(response))
+                .isEqualTo("--" + boundary + "\r\nContent-Range: bytes 0-1/16\r\nContent-Type: text/x\r\n\r\nab"
+                        + "\r\n--" + boundary + "\r\nContent-Range: bytes 4-5/16\r\nContent-Type: text/x\r\n\r\nef"
+                        + "\r\n--" + boundary + "--\r\n");
         assertThat(header(response, "Content-Length")).isEqualTo("" + response.body().length);
     }
 
@@ -160,16 +185,24 @@ class ReadIT {
             assertThat(header(byTag, "Last-Modified")).isEqualTo(modified);
             HttpResponse<byte[]> byDate =
                     server.send(method, FILE, new byte[0], "If-Modified-Since", modified, "If-None-Match", "\"x\"");
-            assertThat(byDate.statusCode()).as("If-Modified-Since takes precedence").isEqualTo(304);
+            assertThat(byDate.statusCode())
+                    .as("If-Modified-Since takes precedence")
+                    .isEqualTo(304);
         }
-        assertThat(server.get(FILE, "If-Modified-Since", "yesterday").statusCode()).isEqualTo(200);
-        assertThat(server.get(FILE, "If-Modified-Since", "Tue, 14 Nov 2023 22:13:19 GMT").statusCode()).isEqualTo(200);
+        assertThat(server.get(FILE, "If-Modified-Since", "yesterday").statusCode())
+                .isEqualTo(200);
+        assertThat(server.get(FILE, "If-Modified-Since", "Tue, 14 Nov 2023 22:13:19 GMT")
+                        .statusCode())
+                .isEqualTo(200);
         assertThat(server.get(FILE, "If-None-Match", "*").statusCode()).isEqualTo(200);
         String tag = header(first, "ETag");
         for (String known : new String[] {"W/" + tag, "\"x\", " + tag, "\"x\",W/" + tag + " , \"y\""}) {
-            assertThat(server.get(FILE, "If-None-Match", known).statusCode()).as(known).isEqualTo(304);
+            assertThat(server.get(FILE, "If-None-Match", known).statusCode())
+                    .as(known)
+                    .isEqualTo(304);
         }
-        assertThat(server.get(FILE, "If-None-Match", "\"x\", W/\"y\"").statusCode()).isEqualTo(200);
+        assertThat(server.get(FILE, "If-None-Match", "\"x\", W/\"y\"").statusCode())
+                .isEqualTo(200);
     }
 
     @Test
@@ -197,7 +230,8 @@ class ReadIT {
     @Test
     void filesCanBeReadFromAnyOrigin() throws Exception {
         server.put(FILE, LETTERS);
-        String raw = server.raw("GET " + FILE + " HTTP/1.1\r\nHost: x\r\nOrigin: http://page\r\nConnection: close\r\n\r\n");
+        String raw =
+                server.raw("GET " + FILE + " HTTP/1.1\r\nHost: x\r\nOrigin: http://page\r\nConnection: close\r\n\r\n");
         assertThat(raw).contains("Access-Control-Allow-Origin: *").contains("Access-Control-Allow-Credentials: true");
         assertThat(server.raw("GET /status HTTP/1.1\r\nHost: x\r\nOrigin: http://page\r\nConnection: close\r\n\r\n"))
                 .doesNotContain("Access-Control");
@@ -216,7 +250,8 @@ class ReadIT {
         assertThat(header(response, "ETag")).isEqualTo("\"00000000\"");
         assertThat(header(response, "Content-Length")).isEqualTo("0");
         assertThat(header(response, "Content-Type")).isEqualTo("text/plain; charset=utf-8");
-        assertThat(server.get(FILE, "If-None-Match", "\"00000000\"").statusCode()).isEqualTo(304);
+        assertThat(server.get(FILE, "If-None-Match", "\"00000000\"").statusCode())
+                .isEqualTo(304);
     }
 
     @ParameterizedTest
@@ -229,23 +264,31 @@ class ReadIT {
         try (GZIPOutputStream out = new GZIPOutputStream(gzipped)) {
             out.write(plain);
         }
-        HttpResponse<byte[]> stored = server.postForm(FILE,
+        HttpResponse<byte[]> stored = server.postForm(
+                FILE,
                 "Content-Disposition: form-data; name=\"file\"; filename=\"a.txt\"\r\nContent-Encoding: gzip",
                 gzipped.toByteArray());
         assertThat(text(stored)).contains("\"size\":" + plain.length);
 
         HttpResponse<byte[]> asGzip = server.get(FILE, "Accept-Encoding", "gzip");
         assertThat(header(asGzip, "Content-Encoding")).isEqualTo("gzip");
-        assertThat(new GZIPInputStream(new ByteArrayInputStream(asGzip.body())).readAllBytes()).isEqualTo(plain);
+        assertThat(new GZIPInputStream(new ByteArrayInputStream(asGzip.body())).readAllBytes())
+                .isEqualTo(plain);
         HttpResponse<byte[]> asPlain = server.get(FILE);
         assertThat(header(asPlain, "Content-Encoding")).isEmpty();
         assertThat(asPlain.body()).isEqualTo(plain);
-        assertThat(header(asGzip, "ETag")).as("the gzip representation has a different ETag").isEqualTo(header(asPlain, "ETag").replaceAll("\"$", "-gzip\""));
+        assertThat(header(asGzip, "ETag"))
+                .as("the gzip representation has a different ETag")
+                .isEqualTo(header(asPlain, "ETag").replaceAll("\"$", "-gzip\""));
         assertThat(header(asPlain, "Vary")).isEqualTo("Accept-Encoding");
-        assertThat(server.get(FILE, "Accept-Encoding", "br, gzip ; q=0.0, *").body()).as("gzip excluded by q=0").isEqualTo(plain);
-        assertThat(server.get(FILE, "Accept-Encoding", "gzip;q=0.5, br;q=0").body()).isEqualTo(asGzip.body());
+        assertThat(server.get(FILE, "Accept-Encoding", "br, gzip ; q=0.0, *").body())
+                .as("gzip excluded by q=0")
+                .isEqualTo(plain);
+        assertThat(server.get(FILE, "Accept-Encoding", "gzip;q=0.5, br;q=0").body())
+                .isEqualTo(asGzip.body());
         assertThat(server.get(FILE, "Range", "bytes=100-299").body()).isEqualTo(Arrays.copyOfRange(plain, 100, 300));
-        assertThat(header(server.send("HEAD", FILE, new byte[0]), "Content-Length")).isEqualTo("" + plain.length);
+        assertThat(header(server.send("HEAD", FILE, new byte[0]), "Content-Length"))
+                .isEqualTo("" + plain.length);
     }
 
     @Test
@@ -261,7 +304,8 @@ class ReadIT {
         assertThat(parts.statusCode()).isEqualTo(206);
         assertThat(parts.body()).contains(large[0]).contains(large[4_999_999]);
         assertThat(header(parts, "Content-Length")).isEqualTo("" + parts.body().length);
-        assertThat(header(server.send("HEAD", FILE, new byte[0]), "Content-Length")).isEqualTo("5000000");
+        assertThat(header(server.send("HEAD", FILE, new byte[0]), "Content-Length"))
+                .isEqualTo("5000000");
     }
 
     @ParameterizedTest
@@ -281,11 +325,14 @@ class ReadIT {
             HttpResponse<byte[]> response = server.get(FILE);
             assertThat(response.statusCode()).isEqualTo(500);
             assertThat(new String(response.body(), StandardCharsets.UTF_8))
-                    .contains("corrupt").doesNotContain(directory.toString(), "3.dat");
+                    .contains("corrupt")
+                    .doesNotContain(directory.toString(), "3.dat");
         } else {
             String raw = server.raw("GET " + FILE + " HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(raw).contains("Content-Length: " + bytes);
-            assertThat(raw.length() - raw.indexOf("\r\n\r\n") - 4).as("response is truncated").isLessThan(bytes);
+            assertThat(raw.length() - raw.indexOf("\r\n\r\n") - 4)
+                    .as("response is truncated")
+                    .isLessThan(bytes);
         }
         assertThat(server.get("/3,02637037d6").body()).isEqualTo(LETTERS);
     }
@@ -315,7 +362,9 @@ class ReadIT {
             HttpResponse<byte[]> file = server.get(path, "Origin", "http://x");
             assertThat(file.statusCode()).as(path).isEqualTo(200);
             assertThat(header(file, "Content-Type")).startsWith("image/");
-            assertThat(file.headers().firstValue("Server")).as("no standard headers").isEmpty();
+            assertThat(file.headers().firstValue("Server"))
+                    .as("no standard headers")
+                    .isEmpty();
             assertThat(file.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
             assertThat(server.send("HEAD", path, new byte[0]).statusCode()).isEqualTo(200);
         }
@@ -326,12 +375,15 @@ class ReadIT {
     void publicPortIsReadOnly() throws Exception {
         server.put(FILE, LETTERS);
         server.close();
-        server = RunningServer.start(directory, config -> config
-                .withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)).withPublicPort(OptionalInt.of(0)));
+        server = RunningServer.start(
+                directory,
+                config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0))
+                        .withPublicPort(OptionalInt.of(0)));
         int port = server.server().port(VolumeServer.PUBLIC_PORT).orElseThrow();
 
         assertThat(server.send(port, "GET", FILE, new byte[0]).body()).isEqualTo(LETTERS);
-        assertThat(server.send(port, "GET", "/favicon.ico", new byte[0]).statusCode()).isEqualTo(200);
+        assertThat(server.send(port, "GET", "/favicon.ico", new byte[0]).statusCode())
+                .isEqualTo(200);
         for (String method : new String[] {"POST", "DELETE", "PATCH", "PROPFIND"}) {
             HttpResponse<byte[]> rejected = server.send(port, method, FILE, LETTERS);
             assertThat(rejected.statusCode()).isEqualTo(405);
@@ -341,8 +393,10 @@ class ReadIT {
         assertThat(header(server.send(port, "OPTIONS", FILE, new byte[0]), "Access-Control-Allow-Methods"))
                 .isEqualTo("GET, OPTIONS");
         assertThat(server.send("PATCH", FILE, new byte[0]).statusCode()).isEqualTo(400);
-        String metrics = text(server.send(server.server().port("metrics").orElseThrow(), "GET", "/metrics", new byte[0]));
-        assertThat(metrics).contains("SeaweedFS_volumeServer_request_total{code=\"200\",type=\"GET\"}")
+        String metrics =
+                text(server.send(server.server().port("metrics").orElseThrow(), "GET", "/metrics", new byte[0]));
+        assertThat(metrics)
+                .contains("SeaweedFS_volumeServer_request_total{code=\"200\",type=\"GET\"}")
                 .contains("SeaweedFS_volumeServer_volumes{collection=\"\",type=\"volume\"} 1");
     }
 }

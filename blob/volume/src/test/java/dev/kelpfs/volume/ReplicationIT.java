@@ -48,6 +48,7 @@ class ReplicationIT {
     private final RpcRuntime runtime = RpcRuntime.start(1, handlers);
     /** Reserves the second server's ports while it is down. */
     private final PortPair ports = PortPair.reserve();
+
     private TestDirectory directory;
     private FakeMaster master;
     private RunningServer first;
@@ -70,11 +71,12 @@ class ReplicationIT {
     }
 
     private RunningServer start(String name, int port, SecuritySettings security) throws IOException {
-        return RunningServer.start(Files.createDirectories(directory.resolve(name)), config -> config
-                .withSecurity(security)
-                .withMasters(List.of(master.address()))
-                .withReadMode(ReadMode.PROXY)
-                .withListeners(new Listeners("127.0.0.1", port, 0, "127.0.0.1", OptionalInt.empty())));
+        return RunningServer.start(
+                Files.createDirectories(directory.resolve(name)),
+                config -> config.withSecurity(security)
+                        .withMasters(List.of(master.address()))
+                        .withReadMode(ReadMode.PROXY)
+                        .withListeners(new Listeners("127.0.0.1", port, 0, "127.0.0.1", OptionalInt.empty())));
     }
 
     private void registerBothReplicas() {
@@ -96,12 +98,16 @@ class ReplicationIT {
         byte[] data = "chunk".getBytes(StandardCharsets.US_ASCII);
         assertThat(first.put(chunk, data).statusCode()).isEqualTo(201);
         byte[] manifest = ("{\"name\":\"a.bin\",\"size\":5,\"chunks\":[{\"fid\":\"" + chunk.substring(1)
-                + "\",\"offset\":0,\"size\":5}]}").getBytes(StandardCharsets.US_ASCII);
-        assertThat(first.put("/3,0d37037d61?cm=true", manifest, "Content-Type", "application/json").statusCode()).isEqualTo(201);
+                        + "\",\"offset\":0,\"size\":5}]}")
+                .getBytes(StandardCharsets.US_ASCII);
+        assertThat(first.put("/3,0d37037d61?cm=true", manifest, "Content-Type", "application/json")
+                        .statusCode())
+                .isEqualTo(201);
         assertThat(first.delete(chunk + "?type=replicate").statusCode()).isEqualTo(202);
 
         assertThat(first.get("/3,0d37037d61").body()).isEqualTo(data);
-        assertThat(first.get("/3,0d37037d61", "Range", "bytes=1-2").body()).isEqualTo("hu".getBytes(StandardCharsets.US_ASCII));
+        assertThat(first.get("/3,0d37037d61", "Range", "bytes=1-2").body())
+                .isEqualTo("hu".getBytes(StandardCharsets.US_ASCII));
         assertThat(second.delete(chunk + "?type=replicate").statusCode()).isEqualTo(202);
         HttpResponse<byte[]> gone = first.get("/3,0d37037d61");
         assertThat(gone.statusCode()).isEqualTo(500);
@@ -127,33 +133,58 @@ class ReplicationIT {
     }
 
     private static long datBytes(RunningServer server) {
-        return server.admin().volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(3).build()).getVolumeSize();
+        return server.admin()
+                .volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(3).build())
+                .getVolumeSize();
     }
 
     @Test
     void replicatesContentAndMetadata() throws Exception {
         byte[] text = "many words ".repeat(1000).getBytes(StandardCharsets.US_ASCII);
-        HttpResponse<byte[]> form = first.postForm(FILE + "?ts=1700000000&ttl=3d",
+        HttpResponse<byte[]> form = first.postForm(
+                FILE + "?ts=1700000000&ttl=3d",
                 "Content-Disposition: form-data; name=\"file\"; filename=\"caf\u00e9 \\\"x\\\".txt\"\r\nContent-Type: text/x-own",
-                text, "Seaweed-Colour", "blue", "Seaweed-Two-Words", "a, b");
+                text,
+                "Seaweed-Colour",
+                "blue",
+                "Seaweed-Two-Words",
+                "a, b");
         assertThat(form.statusCode()).isEqualTo(201);
         assertReplicasMatch(FILE);
         HttpResponse<byte[]> copy = second.get(FILE, "Accept-Encoding", "gzip");
-        assertThat(header(copy, "Content-Encoding")).as("compressed once and replicated as is").isEqualTo("gzip");
+        assertThat(header(copy, "Content-Encoding"))
+                .as("compressed once and replicated as is")
+                .isEqualTo("gzip");
         assertThat(header(copy, "Two-Words")).isEqualTo("a, b");
         assertThat(header(copy, "Last-Modified")).isEqualTo("Tue, 14 Nov 2023 22:13:20 GMT");
         assertThat(header(copy, "Content-Type")).isEqualTo("text/x-own");
         assertThat(header(second.get(FILE), "ETag")).isEqualTo(header(form, "ETag"));
 
-        assertThat(second.put("/3,0263703700?cm=true", "{\"name\":\"x\"}".getBytes(StandardCharsets.US_ASCII),
-                "Content-Type", "application/json").statusCode()).isEqualTo(201);
+        assertThat(second.put(
+                                "/3,0263703700?cm=true",
+                                "{\"name\":\"x\"}".getBytes(StandardCharsets.US_ASCII),
+                                "Content-Type",
+                                "application/json")
+                        .statusCode())
+                .isEqualTo(201);
         assertReplicasMatch("/3,0263703700?cm=false");
-        assertThat(first.put("/3,0363703700", new byte[] {1, 2}, "Content-Type", "application/octet-stream",
-                "Content-Disposition", "inline; filename=\"a.png\"").statusCode()).isEqualTo(201);
+        assertThat(first.put(
+                                "/3,0363703700",
+                                new byte[] {1, 2},
+                                "Content-Type",
+                                "application/octet-stream",
+                                "Content-Disposition",
+                                "inline; filename=\"a.png\"")
+                        .statusCode())
+                .isEqualTo(201);
         assertReplicasMatch("/3,0363703700");
-        assertThat(first.put("/3,0463703700", new byte[0]).statusCode()).as("an empty file").isEqualTo(201);
+        assertThat(first.put("/3,0463703700", new byte[0]).statusCode())
+                .as("an empty file")
+                .isEqualTo(201);
         assertReplicasMatch("/3,0463703700");
-        assertThat(first.put("/3,01637037d6_5", new byte[] {9}).statusCode()).as("with a delta").isEqualTo(201);
+        assertThat(first.put("/3,01637037d6_5", new byte[] {9}).statusCode())
+                .as("with a delta")
+                .isEqualTo(201);
         assertReplicasMatch("/3,01637037d6_5");
     }
 
@@ -173,7 +204,8 @@ class ReplicationIT {
             threads.add(Thread.ofVirtual().start(() -> {
                 try {
                     for (int i = from; i < from + 50; i++) {
-                        int status = server.put(path(i), new Seed(i).bytes(10 * i)).statusCode();
+                        int status =
+                                server.put(path(i), new Seed(i).bytes(10 * i)).statusCode();
                         if (status != 201) failures.add(path(i) + " " + status);
                     }
                 } catch (IOException | InterruptedException failed) {
@@ -198,12 +230,15 @@ class ReplicationIT {
             {"Content-Type", "a/b"},
             {"Content-Type", "application/octet-stream", "Seaweed-Colour", "blue", "Seaweed-Two-Words", "a, b"},
             {"Content-Type", "image/png", "Content-Disposition", "inline; filename=\"caf\u00e9.png\""},
-            {"Content-Type", "x/y", "Content-Encoding", "br", "Content-Language", "de"}};
+            {"Content-Type", "x/y", "Content-Encoding", "br", "Content-Language", "de"}
+        };
         // The first writes are sent as forms, until the servers have negotiated the compact protocol.
         for (int i = 1; i <= 60; i++) {
             String query = i % 3 == 0 ? "?ttl=5d&ts=" + (1_700_000_000 + i) : "?ts=" + (1_700_000_000 + i);
-            assertThat((i % 2 == 0 ? first : second).put(path(i) + query, new Seed(i).bytes(i * 40), heads[i % heads.length])
-                    .statusCode()).isEqualTo(201);
+            assertThat((i % 2 == 0 ? first : second)
+                            .put(path(i) + query, new Seed(i).bytes(i * 40), heads[i % heads.length])
+                            .statusCode())
+                    .isEqualTo(201);
             assertReplicasMatch(path(i));
         }
         mark(second, true);
@@ -215,8 +250,9 @@ class ReplicationIT {
     /** A server that syncs every write never appends on an event loop. */
     @Test
     void replicatesToServerThatSyncsEveryWrite() throws Exception {
-        try (RunningServer syncing = RunningServer.start(Files.createDirectories(directory.resolve("syncing")), plain ->
-                plain.withMasters(List.of(master.address())).withSyncsAlways(true))) {
+        try (RunningServer syncing = RunningServer.start(
+                Files.createDirectories(directory.resolve("syncing")),
+                plain -> plain.withMasters(List.of(master.address())).withSyncsAlways(true))) {
             syncing.allocate(3, "001", "");
             master.setVolumeLocations(first.address().http(), syncing.address().http());
             for (int i = 1; i <= 5; i++) {
@@ -229,26 +265,36 @@ class ReplicationIT {
 
     @Test
     void bothServersVerifyTokens() throws Exception {
-        SecuritySettings keys = new SecuritySettings(TokenSettings.of("secret", ""), TokenSettings.NONE, List.of("127.0.0.0/8"));
-        try (RunningServer one = start("one", 0, keys); RunningServer other = start("other", 0, keys)) {
+        SecuritySettings keys =
+                new SecuritySettings(TokenSettings.of("secret", ""), TokenSettings.NONE, List.of("127.0.0.0/8"));
+        try (RunningServer one = start("one", 0, keys);
+                RunningServer other = start("other", 0, keys)) {
             for (RunningServer server : List.of(one, other)) server.allocate(3, "001", "");
             master.setVolumeLocations(one.address().http(), other.address().http());
             for (int i = 1; i <= 20; i++) {
                 String token = Tokens.bearer("secret", path(i).substring(1));
-                assertThat(one.put(path(i), new byte[] {1}, "Authorization", token).statusCode()).isEqualTo(201);
+                assertThat(one.put(path(i), new byte[] {1}, "Authorization", token)
+                                .statusCode())
+                        .isEqualTo(201);
                 assertThat(other.get(path(i)).statusCode()).isEqualTo(200);
-                assertThat(one.put(path(i + 1), new byte[] {1}, "Authorization", token).statusCode()).isEqualTo(401);
+                assertThat(one.put(path(i + 1), new byte[] {1}, "Authorization", token)
+                                .statusCode())
+                        .isEqualTo(401);
             }
         }
         SecuritySettings otherKey = new SecuritySettings(TokenSettings.of("other", ""), TokenSettings.NONE, List.of());
-        try (RunningServer one = start("three", 0, keys); RunningServer other = start("four", 0, otherKey)) {
+        try (RunningServer one = start("three", 0, keys);
+                RunningServer other = start("four", 0, otherKey)) {
             for (RunningServer server : List.of(one, other)) server.allocate(3, "001", "");
             master.setVolumeLocations(one.address().http(), other.address().http());
             for (int i = 1; i <= 10; i++) {
                 HttpResponse<byte[]> rejected = one.put(
                         path(i), new byte[] {1}, "Authorization", Tokens.bearer("secret", path(i).substring(1)));
                 assertThat(rejected.statusCode()).isEqualTo(500);
-                assertThat(text(rejected)).contains(other.address().http()).contains("401").contains("wrong jwt");
+                assertThat(text(rejected))
+                        .contains(other.address().http())
+                        .contains("401")
+                        .contains("wrong jwt");
             }
         }
     }
@@ -261,7 +307,9 @@ class ReplicationIT {
     void deadReplicaFailsWriteAndRetryReconciles() throws Exception {
         ServerAddress dead = second.address();
         byte[] small = new Seed(4).bytes(1000);
-        assertThat(first.put(FILE, small).statusCode()).as("connections are warm").isEqualTo(201);
+        assertThat(first.put(FILE, small).statusCode())
+                .as("connections are warm")
+                .isEqualTo(201);
         second.close();
         HttpResponse<byte[]> rejected = first.put("/3,0263703700?ts=1700000000", small);
         assertThat(rejected.statusCode()).isEqualTo(500);
@@ -275,9 +323,13 @@ class ReplicationIT {
         HttpResponse<byte[]> again = first.put("/3,0263703700", small);
         assertThat(again.statusCode()).as("already stored").isEqualTo(204);
         assertThat(header(second.get("/3,0263703700"), "Last-Modified")).isEqualTo("Tue, 14 Nov 2023 22:13:20 GMT");
-        assertThat(first.delete(FILE).statusCode()).as("already deleted locally, now deleted on the replica").isEqualTo(202);
+        assertThat(first.delete(FILE).statusCode())
+                .as("already deleted locally, now deleted on the replica")
+                .isEqualTo(202);
         assertThat(second.get(FILE).statusCode()).isEqualTo(404);
-        assertThat(first.delete(FILE).statusCode()).as("deleted on all replicas").isEqualTo(404);
+        assertThat(first.delete(FILE).statusCode())
+                .as("deleted on all replicas")
+                .isEqualTo(404);
         assertReplicasMatch("/3,0263703700");
         assertReplicasMatch(FILE);
     }
@@ -290,7 +342,9 @@ class ReplicationIT {
         assertThat(rejected.statusCode()).isEqualTo(500);
         assertThat(text(rejected)).contains(second.address().http()).contains("read only");
         mark(second, false);
-        assertThat(second.put(FILE + "?ts=1800000000", small, "Content-Type", "c/d").statusCode()).isEqualTo(201);
+        assertThat(second.put(FILE + "?ts=1800000000", small, "Content-Type", "c/d")
+                        .statusCode())
+                .isEqualTo(201);
         HttpResponse<byte[]> one = first.get(FILE);
         assertThat(headers(second.get(FILE))).isEqualTo(headers(one));
         assertThat(header(one, "Content-Type")).isEqualTo("c/d");
@@ -302,8 +356,16 @@ class ReplicationIT {
     }
 
     private static void mark(RunningServer server, boolean readOnly) {
-        if (readOnly) server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
-        else server.admin().volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(3).build());
+        if (readOnly)
+            server.admin()
+                    .volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
+                            .setVolumeId(3)
+                            .build());
+        else
+            server.admin()
+                    .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder()
+                            .setVolumeId(3)
+                            .build());
     }
 
     @Test
@@ -311,10 +373,13 @@ class ReplicationIT {
         master.setVolumeLocations(first.address().http());
         HttpResponse<byte[]> rejected = first.put(FILE, new byte[] {1});
         assertThat(rejected.statusCode()).isEqualTo(500);
-        assertThat(text(rejected)).contains("replicating operations [1] is less than volume 3 replication copy count [2]");
+        assertThat(text(rejected))
+                .contains("replicating operations [1] is less than volume 3 replication copy count [2]");
         assertThat(first.get(FILE).statusCode()).isEqualTo(404);
         registerBothReplicas();
-        assertThat(first.put(FILE, new byte[] {1}).statusCode()).as("the location is looked up again").isEqualTo(201);
+        assertThat(first.put(FILE, new byte[] {1}).statusCode())
+                .as("the location is looked up again")
+                .isEqualTo(201);
     }
 
     /** The volume requires two replicas, but the master knows only one. */
@@ -323,14 +388,17 @@ class ReplicationIT {
         master.setVolumeLocations(first.address().http());
         HttpResponse<byte[]> rejected = outside.put(FILE, new byte[] {1});
         assertThat(rejected.statusCode()).isEqualTo(500);
-        assertThat(text(rejected)).contains("replicating operations [1] is less than volume 3 replication copy count [2]");
+        assertThat(text(rejected))
+                .contains("replicating operations [1] is less than volume 3 replication copy count [2]");
         assertThat(first.get(FILE + "?proxied=true").statusCode()).isEqualTo(404);
     }
 
     @Test
     void deleteReachesAllReplicas() throws Exception {
         first.put(FILE, new byte[] {1, 2, 3});
-        assertThat(second.delete("/3,01637037d7").statusCode()).as("wrong cookie").isEqualTo(400);
+        assertThat(second.delete("/3,01637037d7").statusCode())
+                .as("wrong cookie")
+                .isEqualTo(400);
         assertThat(first.get(FILE).statusCode()).isEqualTo(200);
         assertThat(second.delete(FILE).statusCode()).isEqualTo(202);
         assertThat(first.get(FILE).statusCode()).isEqualTo(404);
@@ -348,19 +416,26 @@ class ReplicationIT {
         assertThat(fetched.headers().allValues("X-Amz-Request-Id")).hasSize(1);
         assertThat(fetched.headers().allValues("Access-Control-Allow-Origin")).hasSize(1);
         assertThat(outside.get(FILE, "Range", "bytes=10-19").statusCode()).isEqualTo(206);
-        assertThat(outside.get(FILE, "If-None-Match", header(fetched, "ETag")).statusCode()).isEqualTo(304);
-        assertThat(header(outside.send("HEAD", FILE, new byte[0]), "Content-Length")).isEqualTo(Integer.toString(3 * MIB));
+        assertThat(outside.get(FILE, "If-None-Match", header(fetched, "ETag")).statusCode())
+                .isEqualTo(304);
+        assertThat(header(outside.send("HEAD", FILE, new byte[0]), "Content-Length"))
+                .isEqualTo(Integer.toString(3 * MIB));
         assertThat(outside.get("/3,05637037d6").statusCode()).isEqualTo(404);
-        assertThat(outside.get(FILE + "?proxied=true").statusCode()).as("at most one proxy hop").isEqualTo(404);
+        assertThat(outside.get(FILE + "?proxied=true").statusCode())
+                .as("at most one proxy hop")
+                .isEqualTo(404);
 
         HttpResponse<byte[]> deleted = outside.delete(FILE);
         assertThat(deleted.statusCode()).as("deletes are forwarded too").isEqualTo(202);
         assertThat(text(deleted)).matches("\\{\"size\":[1-9][0-9]+}");
-        for (RunningServer holder : List.of(first, second)) assertThat(holder.get(FILE).statusCode()).isEqualTo(404);
+        for (RunningServer holder : List.of(first, second))
+            assertThat(holder.get(FILE).statusCode()).isEqualTo(404);
         assertThat(outside.delete(FILE).statusCode()).isEqualTo(404);
         HttpResponse<byte[]> otherCookie = outside.put("/3,07637037d6", large, "Seaweed-Owner", "me");
         assertThat(otherCookie.statusCode()).isEqualTo(201);
-        assertThat(outside.delete("/3,07637037d7").statusCode()).as("response from the server that holds the volume").isEqualTo(400);
+        assertThat(outside.delete("/3,07637037d7").statusCode())
+                .as("response from the server that holds the volume")
+                .isEqualTo(400);
         assertThat(header(second.get("/3,07637037d6"), "Owner")).isEqualTo("me");
 
         master.setVolumeLocations();
@@ -378,12 +453,18 @@ class ReplicationIT {
             HttpResponse<byte[]> read = first.get(path(bytes));
             assertThat(read.statusCode()).isEqualTo(200);
             assertThat(read.body()).isEqualTo(data);
-            assertThat(first.get(path(bytes), "Range", "bytes=10-19").body()).isEqualTo(Arrays.copyOfRange(data, 10, 20));
-            assertThat(first.get(path(bytes) + "?proxied=true").statusCode()).as("at most one proxy hop").isEqualTo(500);
+            assertThat(first.get(path(bytes), "Range", "bytes=10-19").body())
+                    .isEqualTo(Arrays.copyOfRange(data, 10, 20));
+            assertThat(first.get(path(bytes) + "?proxied=true").statusCode())
+                    .as("at most one proxy hop")
+                    .isEqualTo(500);
 
-            assertThat(second.delete(path(bytes) + "?type=replicate").statusCode()).isEqualTo(202);
+            assertThat(second.delete(path(bytes) + "?type=replicate").statusCode())
+                    .isEqualTo(202);
             HttpResponse<byte[]> gone = first.get(path(bytes));
-            assertThat(gone.statusCode()).as("a 404 from another replica does not mean that this file is gone").isEqualTo(500);
+            assertThat(gone.statusCode())
+                    .as("a 404 from another replica does not mean that this file is gone")
+                    .isEqualTo(500);
             assertThat(text(gone)).contains("corrupt");
         }
     }
@@ -393,7 +474,9 @@ class ReplicationIT {
         byte[] data = new Seed(9).bytes(100);
         first.put(FILE, data);
         corrupt(directory.resolve("first").resolve("3.dat"), data);
-        assertThat(first.delete("/3,01637037d7").statusCode()).as("wrong cookie").isEqualTo(400);
+        assertThat(first.delete("/3,01637037d7").statusCode())
+                .as("wrong cookie")
+                .isEqualTo(400);
         assertThat(first.delete(FILE).statusCode()).isEqualTo(202);
         assertThat(first.get(FILE).statusCode()).isEqualTo(404);
         assertThat(second.get(FILE).statusCode()).isEqualTo(404);
@@ -418,6 +501,8 @@ class ReplicationIT {
         first.close();
         HttpResponse<byte[]> gone = outside.get(FILE);
         assertThat(gone.statusCode()).isEqualTo(500);
-        assertThat(text(gone)).contains("volume 3 is not on this server").contains(first.address().http());
+        assertThat(text(gone))
+                .contains("volume 3 is not on this server")
+                .contains(first.address().http());
     }
 }

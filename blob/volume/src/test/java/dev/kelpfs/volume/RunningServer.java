@@ -1,5 +1,6 @@
 package dev.kelpfs.volume;
 
+import com.google.protobuf.ByteString;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
@@ -13,26 +14,23 @@ import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.wire.kelp.VolumeDigestMessage;
 import dev.kelpfs.wire.kelp.VolumeDigestsRequest;
 import dev.kelpfs.wire.kelp.VolumesGrpc;
-import dev.kelpfs.wire.kelp.VolumesGrpc;
 import dev.kelpfs.wire.volume.AllocateVolumeRequest;
-import dev.kelpfs.wire.volume.VolumeServerGrpc;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.io.ByteArrayOutputStream;
-import com.google.protobuf.ByteString;
 import dev.kelpfs.wire.volume.ReceiveFileInfo;
 import dev.kelpfs.wire.volume.ReceiveFileRequest;
 import dev.kelpfs.wire.volume.ReceiveFileResponse;
+import dev.kelpfs.wire.volume.VolumeServerGrpc;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.TimeUnit;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +39,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -57,14 +56,21 @@ public final class RunningServer implements AutoCloseable {
     private final RpcRuntime rpc = RpcRuntime.start(1, handlers);
     private final RpcChannels channels;
     private final HttpRuntime http = HttpRuntime.start(2, clock, Ticker.system());
-    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final CompletableFuture<String> fatal = new CompletableFuture<>();
     private final Server server;
 
     private RunningServer(VolumeServerConfig config, Disk disk) throws IOException {
         ServerEnvironment environment = new ServerEnvironment(
-                clock, ticker, RandomGenerator.of("L64X128MixRandom"), disk, http, rpc,
-                new PrometheusRegistry(), fatal::complete);
+                clock,
+                ticker,
+                RandomGenerator.of("L64X128MixRandom"),
+                disk,
+                http,
+                rpc,
+                new PrometheusRegistry(),
+                fatal::complete);
         try {
             server = VolumeServer.start(config, environment);
         } catch (IOException | RuntimeException failed) {
@@ -83,8 +89,10 @@ public final class RunningServer implements AutoCloseable {
         return start(directory, change, RealDisk.create());
     }
 
-    public static RunningServer start(Path directory, UnaryOperator<VolumeServerConfig> change, Disk disk) throws IOException {
-        VolumeServerConfig config = VolumeServerConfig.defaults("127.0.0.1", List.of(DataDirectorySettings.of(directory)))
+    public static RunningServer start(Path directory, UnaryOperator<VolumeServerConfig> change, Disk disk)
+            throws IOException {
+        VolumeServerConfig config = VolumeServerConfig.defaults(
+                        "127.0.0.1", List.of(DataDirectorySettings.of(directory)))
                 .withListeners(Listeners.anywhere("127.0.0.1"))
                 .withMasters(List.of())
                 .withPreStop(Duration.ZERO);
@@ -124,23 +132,25 @@ public final class RunningServer implements AutoCloseable {
         CompletableFuture<ReceiveFileResponse> response = new CompletableFuture<>();
         StreamObserver<ReceiveFileRequest> call = VolumeServerGrpc.newStub(channels.to(server.address()))
                 .receiveFile(new StreamObserver<>() {
-            @Override
-            public void onNext(ReceiveFileResponse message) {
-                response.complete(message);
-            }
+                    @Override
+                    public void onNext(ReceiveFileResponse message) {
+                        response.complete(message);
+                    }
 
-            @Override
-            public void onError(Throwable failed) {
-                response.completeExceptionally(failed);
-            }
+                    @Override
+                    public void onError(Throwable failed) {
+                        response.completeExceptionally(failed);
+                    }
 
-            @Override
-            public void onCompleted() {
-                // onNext has already delivered the response.
-            }
-        });
+                    @Override
+                    public void onCompleted() {
+                        // onNext has already delivered the response.
+                    }
+                });
         call.onNext(ReceiveFileRequest.newBuilder().setInfo(info).build());
-        call.onNext(ReceiveFileRequest.newBuilder().setFileContent(ByteString.copyFrom(content)).build());
+        call.onNext(ReceiveFileRequest.newBuilder()
+                .setFileContent(ByteString.copyFrom(content))
+                .build());
         call.onCompleted();
         return response.orTimeout(REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
@@ -148,7 +158,8 @@ public final class RunningServer implements AutoCloseable {
     /** Returns the digest of one of the server's volumes. */
     public VolumeDigestMessage digests(int volume) {
         return VolumesGrpc.newBlockingStub(channels.to(server.address()))
-                .digests(VolumeDigestsRequest.newBuilder().addVolumeIds(volume).build()).getVolumes(0);
+                .digests(VolumeDigestsRequest.newBuilder().addVolumeIds(volume).build())
+                .getVolumes(0);
     }
 
     public void allocate(int volume) {
@@ -157,14 +168,19 @@ public final class RunningServer implements AutoCloseable {
 
     public void allocate(int volume, String replication, String ttl) {
         admin().allocateVolume(AllocateVolumeRequest.newBuilder()
-                .setVolumeId(volume).setReplication(replication).setTtl(ttl).setVersion(3).build());
+                .setVolumeId(volume)
+                .setReplication(replication)
+                .setTtl(ttl)
+                .setVersion(3)
+                .build());
     }
 
     public HttpResponse<byte[]> get(String path, String... headers) throws IOException, InterruptedException {
         return send("GET", path, new byte[0], headers);
     }
 
-    public HttpResponse<byte[]> put(String path, byte[] body, String... headers) throws IOException, InterruptedException {
+    public HttpResponse<byte[]> put(String path, byte[] body, String... headers)
+            throws IOException, InterruptedException {
         return send("PUT", path, body, headers);
     }
 
@@ -206,8 +222,11 @@ public final class RunningServer implements AutoCloseable {
 
     /** Sends a body with chunked transfer encoding, so that its length is not known in advance. */
     public HttpResponse<byte[]> putChunked(String path, InputStream body) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.address().httpPort() + path))
-                .timeout(REQUEST_TIMEOUT).PUT(BodyPublishers.ofInputStream(() -> body)).build();
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + server.address().httpPort() + path))
+                .timeout(REQUEST_TIMEOUT)
+                .PUT(BodyPublishers.ofInputStream(() -> body))
+                .build();
         return client.send(request, BodyHandlers.ofByteArray());
     }
 

@@ -39,7 +39,8 @@ class ScrubIT {
         server = RunningServer.start(directory);
         for (int volume = 3; volume <= 5; volume++) {
             server.allocate(volume);
-            for (int i = 1; i <= FILES; i++) assertThat(server.put(path(volume, i), content(i)).statusCode()).isEqualTo(201);
+            for (int i = 1; i <= FILES; i++)
+                assertThat(server.put(path(volume, i), content(i)).statusCode()).isEqualTo(201);
         }
     }
 
@@ -57,12 +58,19 @@ class ScrubIT {
     }
 
     private ScrubVolumeResponse scrub(VolumeScrubMode mode, boolean mark, Integer... volumes) {
-        return server.admin().scrubVolume(ScrubVolumeRequest.newBuilder()
-                .setMode(mode).setMarkBrokenVolumesReadonly(mark).addAllVolumeIds(List.of(volumes)).build());
+        return server.admin()
+                .scrubVolume(ScrubVolumeRequest.newBuilder()
+                        .setMode(mode)
+                        .setMarkBrokenVolumesReadonly(mark)
+                        .addAllVolumeIds(List.of(volumes))
+                        .build());
     }
 
     private boolean isReadOnly(int volume) {
-        return server.admin().volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(volume).build()).getIsReadOnly();
+        return server.admin()
+                .volumeStatus(
+                        VolumeStatusRequest.newBuilder().setVolumeId(volume).build())
+                .getIsReadOnly();
     }
 
     private void corrupt(String name, long at) throws IOException {
@@ -81,9 +89,13 @@ class ScrubIT {
             assertThat(all.getDetailsList()).isEmpty();
             assertThat(scrub(mode, false, 4).getTotalFiles()).isEqualTo(FILES);
         }
-        assertThatThrownBy(() -> scrub(VolumeScrubMode.FULL, false, 3, 9)).hasMessageContaining("not found volume id 9");
-        assertThatThrownBy(() -> scrub(VolumeScrubMode.CHECKSUM, false)).hasMessageContaining("unsupported volume scrub mode");
-        assertThatThrownBy(() -> server.admin().scrubVolume(ScrubVolumeRequest.newBuilder().setModeValue(99).build()))
+        assertThatThrownBy(() -> scrub(VolumeScrubMode.FULL, false, 3, 9))
+                .hasMessageContaining("not found volume id 9");
+        assertThatThrownBy(() -> scrub(VolumeScrubMode.CHECKSUM, false))
+                .hasMessageContaining("unsupported volume scrub mode");
+        assertThatThrownBy(() -> server.admin()
+                        .scrubVolume(
+                                ScrubVolumeRequest.newBuilder().setModeValue(99).build()))
                 .hasMessageContaining("unsupported volume scrub mode 99");
     }
 
@@ -101,7 +113,9 @@ class ScrubIT {
         assertThat(isReadOnly(4)).isTrue();
         assertThat(isReadOnly(3)).isFalse();
         assertThat(server.put(path(4, 9), content(9)).statusCode()).isEqualTo(500);
-        assertThat(server.get(path(4, 2)).body()).as("intact files are still served").isEqualTo(content(2));
+        assertThat(server.get(path(4, 2)).body())
+                .as("intact files are still served")
+                .isEqualTo(content(2));
         server.close();
         server = RunningServer.start(directory);
         assertThat(isReadOnly(4)).as("after a restart").isTrue();
@@ -112,7 +126,9 @@ class ScrubIT {
     @Test
     void backgroundScrubFindsCorruption() throws Exception {
         server.close();
-        server = RunningServer.start(directory, config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
+        server = RunningServer.start(
+                directory,
+                config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
         corrupt("4.dat", 30);
         server.advanceTicker(Duration.ofMinutes(11));
         Await.until("the corrupt volume is counted", TIMEOUT, () -> corruptVolumesFound() >= 1);
@@ -132,9 +148,12 @@ class ScrubIT {
     }
 
     private double corruptVolumesFound() throws Exception {
-        String metrics = RunningServer.text(server.send(server.server().port("metrics").orElseThrow(), "GET", "/metrics", new byte[0]));
-        return metrics.lines().filter(line -> line.contains("scrub_volume_failures") && line.contains("BACKGROUND"))
-                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))).sum();
+        String metrics = RunningServer.text(
+                server.send(server.server().port("metrics").orElseThrow(), "GET", "/metrics", new byte[0]));
+        return metrics.lines()
+                .filter(line -> line.contains("scrub_volume_failures") && line.contains("BACKGROUND"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
     }
 
     @Test

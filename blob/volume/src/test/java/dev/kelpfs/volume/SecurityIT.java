@@ -37,20 +37,32 @@ class SecurityIT {
 
             HttpResponse<byte[]> denied = server.put(FILE, HELLO);
             assertThat(denied.statusCode()).isEqualTo(401);
-            assertThat(text(denied)).contains("missing jwt").contains("/dir/assign").contains("/dir/lookup?fileId=");
+            assertThat(text(denied))
+                    .contains("missing jwt")
+                    .contains("/dir/assign")
+                    .contains("/dir/lookup?fileId=");
             HttpResponse<byte[]> wrong = server.put(FILE, HELLO, "Authorization", "Bearer " + read);
             assertThat(wrong.statusCode()).isEqualTo(401);
             assertThat(text(wrong)).contains("wrong jwt");
-            assertThat(server.put(FILE, HELLO, "Authorization", "BEARER " + write).statusCode()).isEqualTo(201);
+            assertThat(server.put(FILE, HELLO, "Authorization", "BEARER " + write)
+                            .statusCode())
+                    .isEqualTo(201);
             assertThat(server.get(FILE).statusCode()).isEqualTo(401);
             assertThat(server.get("/nonsense").statusCode()).isEqualTo(401);
             assertThat(server.get(FILE + "?jwt=" + read).body()).isEqualTo(HELLO);
-            assertThat(server.get("/3/01637037d6/name", "Cookie", "a=b; AT=" + read).body()).isEqualTo(HELLO);
-            assertThat(server.get(FILE + "?jwt=bad", "Authorization", "Bearer " + read).statusCode())
-                    .as("the query parameter takes precedence").isEqualTo(401);
+            assertThat(server.get("/3/01637037d6/name", "Cookie", "a=b; AT=" + read)
+                            .body())
+                    .isEqualTo(HELLO);
+            assertThat(server.get(FILE + "?jwt=bad", "Authorization", "Bearer " + read)
+                            .statusCode())
+                    .as("the query parameter takes precedence")
+                    .isEqualTo(401);
             assertThat(server.delete(FILE).statusCode()).isEqualTo(401);
-            assertThat(server.get("/ui/index.html").statusCode()).as("the UI is unavailable when writes require a token").isEqualTo(401);
-            assertThat(server.delete(FILE, "Authorization", "Bearer " + write).statusCode()).isEqualTo(202);
+            assertThat(server.get("/ui/index.html").statusCode())
+                    .as("the UI is unavailable when writes require a token")
+                    .isEqualTo(401);
+            assertThat(server.delete(FILE, "Authorization", "Bearer " + write).statusCode())
+                    .isEqualTo(202);
         }
     }
 
@@ -62,16 +74,23 @@ class SecurityIT {
             server.allocate(3);
             String three = "Bearer " + master.sign("3,01637037d6", 3);
             String seaweedToken = Tokens.bearer("write", "3,01637037d6");
-            assertThat(server.put(FILE + "_2", HELLO, "Authorization", three).statusCode()).isEqualTo(201);
-            assertThat(server.put(FILE + "_3", HELLO, "Authorization", three).statusCode()).isEqualTo(401);
-            assertThat(server.put(FILE + "_9999", HELLO, "Authorization", seaweedToken).statusCode()).isEqualTo(201);
-            assertThat(server.put(FILE + "_10000", HELLO, "Authorization", seaweedToken).statusCode()).isEqualTo(400);
+            assertThat(server.put(FILE + "_2", HELLO, "Authorization", three).statusCode())
+                    .isEqualTo(201);
+            assertThat(server.put(FILE + "_3", HELLO, "Authorization", three).statusCode())
+                    .isEqualTo(401);
+            assertThat(server.put(FILE + "_9999", HELLO, "Authorization", seaweedToken)
+                            .statusCode())
+                    .isEqualTo(201);
+            assertThat(server.put(FILE + "_10000", HELLO, "Authorization", seaweedToken)
+                            .statusCode())
+                    .isEqualTo(400);
         }
     }
 
     @Test
     void whiteListGuardsWritesAndAdminCalls(TestDirectory directory) throws Exception {
-        SecuritySettings elsewhere = new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("10.1.2.3"));
+        SecuritySettings elsewhere =
+                new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("10.1.2.3"));
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withSecurity(elsewhere))) {
             HttpResponse<byte[]> denied = server.put(FILE, HELLO);
             assertThat(denied.statusCode()).isEqualTo(401);
@@ -88,12 +107,14 @@ class SecurityIT {
             assertThatThrownBy(() -> server.admin().volumeStatus(VolumeStatusRequest.getDefaultInstance()))
                     .hasMessageContaining("white list");
         }
-        SecuritySettings here = new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("127.0.0.0/8"));
+        SecuritySettings here =
+                new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("127.0.0.0/8"));
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withSecurity(here))) {
             server.allocate(3);
             assertThat(server.put(FILE, HELLO).statusCode()).isEqualTo(201);
         }
-        SecuritySettings wrong = new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("example.org"));
+        SecuritySettings wrong =
+                new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("example.org"));
         assertThatThrownBy(() -> RunningServer.start(directory.path(), config -> config.withSecurity(wrong)))
                 .hasMessageContaining("example.org");
     }
@@ -105,13 +126,19 @@ class SecurityIT {
             assertThat(server.put(FILE, HELLO).statusCode()).isEqualTo(201);
             assertThat(server.get("/ui/index.html").statusCode()).isEqualTo(200);
 
-            server.server().updateSecurity(new SecuritySettings(TokenSettings.of("write", "read"), TokenSettings.NONE, List.of()));
+            server.server()
+                    .updateSecurity(
+                            new SecuritySettings(TokenSettings.of("write", "read"), TokenSettings.NONE, List.of()));
             assertThat(server.put(FILE, HELLO).statusCode()).isEqualTo(401);
             assertThat(server.get(FILE).statusCode()).isEqualTo(401);
             assertThat(server.get("/ui/index.html").statusCode()).isEqualTo(401);
-            assertThat(server.get(FILE + "?jwt=" + Tokens.signed("read", "3,01637037d6")).body()).isEqualTo(HELLO);
+            assertThat(server.get(FILE + "?jwt=" + Tokens.signed("read", "3,01637037d6"))
+                            .body())
+                    .isEqualTo(HELLO);
 
-            server.server().updateSecurity(new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("10.1.2.3")));
+            server.server()
+                    .updateSecurity(
+                            new SecuritySettings(TokenSettings.of("", ""), TokenSettings.NONE, List.of("10.1.2.3")));
             assertThat(server.get(FILE).body()).isEqualTo(HELLO);
             assertThat(server.put(FILE, HELLO).statusCode()).isEqualTo(401);
             assertThatThrownBy(() -> server.allocate(4)).hasMessageContaining("white list");
@@ -127,10 +154,13 @@ class SecurityIT {
                 TokenSettings.NONE, TokenSettings.NONE, List.of(), false, List.of("http://good.example"));
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withSecurity(named))) {
             server.allocate(3);
-            assertThat(server.put(FILE, HELLO, "Origin", "http://evil.example").statusCode()).isEqualTo(403);
-            assertThat(server.put(FILE, HELLO, "Origin", "http://good.example", "Sec-Fetch-Site", "cross-site").statusCode())
+            assertThat(server.put(FILE, HELLO, "Origin", "http://evil.example").statusCode())
+                    .isEqualTo(403);
+            assertThat(server.put(FILE, HELLO, "Origin", "http://good.example", "Sec-Fetch-Site", "cross-site")
+                            .statusCode())
                     .isEqualTo(201);
-            assertThat(server.delete(FILE, "Sec-Fetch-Site", "cross-site").statusCode()).isEqualTo(403);
+            assertThat(server.delete(FILE, "Sec-Fetch-Site", "cross-site").statusCode())
+                    .isEqualTo(403);
             assertThat(server.get(FILE, "Origin", "http://evil.example").body()).isEqualTo(HELLO);
         }
     }

@@ -30,8 +30,18 @@ class SlowUploadIT {
     void start(TestDirectory directory) throws IOException {
         Limits normal = Limits.DEFAULT;
         Limits small = new Limits(
-                normal.fileBytes(), 0, 0, normal.uploadWait(), normal.downloadWait(), normal.idle(), 8 * MIB,
-                normal.imageMemoryBytes(), normal.manifestMemoryBytes(), 0, 0, 0);
+                normal.fileBytes(),
+                0,
+                0,
+                normal.uploadWait(),
+                normal.downloadWait(),
+                normal.idle(),
+                8 * MIB,
+                normal.imageMemoryBytes(),
+                normal.manifestMemoryBytes(),
+                0,
+                0,
+                0);
         server = RunningServer.start(directory.path(), config -> config.withLimits(small));
         server.allocate(3);
     }
@@ -45,8 +55,9 @@ class SlowUploadIT {
     void evictsSlowUploadWhenOthersWaitForMemory() throws Exception {
         byte[] file = new byte[3 * MIB];
         try (Socket slow = new Socket("127.0.0.1", server.address().httpPort())) {
-            slow.getOutputStream().write(("PUT /3,0100000001 HTTP/1.1\r\nHost: x\r\nContent-Length: " + 5 * MIB + "\r\n\r\n")
-                    .getBytes(StandardCharsets.US_ASCII));
+            slow.getOutputStream()
+                    .write(("PUT /3,0100000001 HTTP/1.1\r\nHost: x\r\nContent-Length: " + 5 * MIB + "\r\n\r\n")
+                            .getBytes(StandardCharsets.US_ASCII));
             // Send enough to keep the reservation for most of a minute, however busy the test machine is.
             slow.getOutputStream().write(new byte[2 * MIB]);
             Await.until("upload memory is exhausted", Await.MAX_TIMEOUT, () -> put(file) == 503);
@@ -57,7 +68,10 @@ class SlowUploadIT {
                 return slow.getInputStream().available() > 0;
             });
             String rejection = new String(slow.getInputStream().readNBytes(1000), StandardCharsets.US_ASCII);
-            assertThat(rejection).startsWith("HTTP/1.1 503 ").contains("Retry-After: 1").contains("in smaller pieces");
+            assertThat(rejection)
+                    .startsWith("HTTP/1.1 503 ")
+                    .contains("Retry-After: 1")
+                    .contains("in smaller pieces");
             assertThat(other.get()).isEqualTo(201);
         }
         assertThat(server.get("/3,0100000001").statusCode()).isEqualTo(404);
@@ -73,8 +87,10 @@ class SlowUploadIT {
             for (int i = 0; i < MAX_BUFFERED_BYTES / bytes + 8 * MIB / bytes + 50; i++) {
                 Socket socket = new Socket("127.0.0.1", server.address().httpPort());
                 slow.add(socket);
-                socket.getOutputStream().write(("PUT /3," + Integer.toHexString(i + 1) + "00000001 HTTP/1.1\r\nHost: x\r\n"
-                        + "Content-Length: " + bytes + "\r\n\r\n!").getBytes(StandardCharsets.US_ASCII));
+                socket.getOutputStream()
+                        .write(("PUT /3," + Integer.toHexString(i + 1) + "00000001 HTTP/1.1\r\nHost: x\r\n"
+                                        + "Content-Length: " + bytes + "\r\n\r\n!")
+                                .getBytes(StandardCharsets.US_ASCII));
             }
             // The rejected upload is not always the last one, because the server reads from several connections
             // concurrently.
@@ -82,8 +98,11 @@ class SlowUploadIT {
                 for (Socket socket : slow) if (socket.getInputStream().available() >= 13) return Optional.of(socket);
                 return Optional.<Socket>empty();
             });
-            assertThat(new String(rejected.getInputStream().readNBytes(13), StandardCharsets.US_ASCII)).isEqualTo("HTTP/1.1 503 ");
-            assertThat(server.put("/3,ffff00000001", new byte[1024]).statusCode()).as("a small upload still succeeds").isEqualTo(201);
+            assertThat(new String(rejected.getInputStream().readNBytes(13), StandardCharsets.US_ASCII))
+                    .isEqualTo("HTTP/1.1 503 ");
+            assertThat(server.put("/3,ffff00000001", new byte[1024]).statusCode())
+                    .as("a small upload still succeeds")
+                    .isEqualTo(201);
         } finally {
             for (Socket socket : slow) socket.close();
         }

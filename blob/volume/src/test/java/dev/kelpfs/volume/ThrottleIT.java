@@ -32,6 +32,7 @@ class ThrottleIT {
     private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     /** Longer than any test, so that a slow reader is never dropped while other requests are served. */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
+
     private static final String FILE = "/3,01637037d6";
 
     @Test
@@ -41,12 +42,17 @@ class ThrottleIT {
             byte[] data = Seed.announced("uploads").bytes(2000);
             try (Socket slow = uploadSlowly(server, data)) {
                 assertThat(text(server.put("/3,02637037d6", data))).startsWith("{\"error\":");
-                assertThat(server.put("/3,03637037d6?type=replicate", data).statusCode()).isEqualTo(201);
+                assertThat(server.put("/3,03637037d6?type=replicate", data).statusCode())
+                        .isEqualTo(201);
                 slow.getOutputStream().write(data);
-                assertThat(new String(slow.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1)).contains(" 201 ");
+                assertThat(new String(slow.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1))
+                        .contains(" 201 ");
             }
             // The slow upload counts against the limit until its response is being sent.
-            Await.until("uploads resume", TIMEOUT, () -> server.put("/3,02637037d6", data).statusCode() == 201);
+            Await.until(
+                    "uploads resume",
+                    TIMEOUT,
+                    () -> server.put("/3,02637037d6", data).statusCode() == 201);
             assertThat(server.get(FILE).body()).isEqualTo(data);
         }
     }
@@ -79,21 +85,30 @@ class ThrottleIT {
                 RunningServer redirecting = start(directory, "sending", master, ReadMode.REDIRECT)) {
             fill(proxying, large);
             fill(redirecting, large);
-            try (Socket one = readSlowly(proxying); Socket two = readSlowly(redirecting)) {
+            try (Socket one = readSlowly(proxying);
+                    Socket two = readSlowly(redirecting)) {
                 try (RunningServer other = start(directory, "other", master, ReadMode.LOCAL)) {
                     fill(other, large);
                     master.setVolumeLocations(other.address().http());
                     assertThat(proxying.get("/3,02637037d6").body()).containsExactly(1, 2, 3);
-                    assertThat(proxying.get("/3,02637037d6", "Range", "bytes=1-1").body()).containsExactly(2);
+                    assertThat(proxying.get("/3,02637037d6", "Range", "bytes=1-1")
+                                    .body())
+                            .containsExactly(2);
                     HttpResponse<byte[]> redirect = redirecting.get("/3,02637037d6?collection=c");
                     assertThat(redirect.statusCode()).isEqualTo(301);
                     assertThat(header(redirect, "Location"))
                             .isEqualTo("http://" + other.address().http() + "/3,02637037d6?collection=c&proxied=true");
-                    assertThat(proxying.get("/3,02637037d7").statusCode()).as("the other replica reports a cookie mismatch").isEqualTo(404);
-                    assertThat(proxying.get("/3,09637037d6").statusCode()).as("a read of a missing file is not throttled").isEqualTo(404);
+                    assertThat(proxying.get("/3,02637037d7").statusCode())
+                            .as("the other replica reports a cookie mismatch")
+                            .isEqualTo(404);
+                    assertThat(proxying.get("/3,09637037d6").statusCode())
+                            .as("a read of a missing file is not throttled")
+                            .isEqualTo(404);
                     assertThat(proxying.get("/x,01637037d6").statusCode()).isEqualTo(400);
                 }
-                assertThat(proxying.get("/3,02637037d6").statusCode()).as("no other replica is available").isEqualTo(429);
+                assertThat(proxying.get("/3,02637037d6").statusCode())
+                        .as("no other replica is available")
+                        .isEqualTo(429);
                 assertThat(one.getInputStream().readAllBytes()).hasSizeGreaterThan(large.length);
                 assertThat(two.getInputStream().readAllBytes()).hasSizeGreaterThan(large.length);
             }
@@ -107,8 +122,10 @@ class ThrottleIT {
     private static Socket uploadSlowly(RunningServer server, byte[] data) throws Exception {
         return Await.value("another upload is rejected", TIMEOUT, () -> {
             Socket slow = connect(server);
-            slow.getOutputStream().write(("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: " + data.length
-                    + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
+            slow.getOutputStream()
+                    .write(("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: " + data.length
+                                    + "\r\nConnection: close\r\n\r\n")
+                            .getBytes(StandardCharsets.ISO_8859_1));
             // On a busy machine the other upload may win the race and take so long that the slow one is rejected. In
             // that case, retry both.
             while (slow.getInputStream().available() == 0) {
@@ -124,20 +141,30 @@ class ThrottleIT {
     private static void fill(RunningServer server, byte[] large) throws Exception {
         server.allocate(3, "002", "");
         assertThat(server.put(FILE + "?type=replicate", large).statusCode()).isEqualTo(201);
-        assertThat(server.put("/3,02637037d6?type=replicate", new byte[] {1, 2, 3}).statusCode()).isEqualTo(201);
+        assertThat(server.put("/3,02637037d6?type=replicate", new byte[] {1, 2, 3})
+                        .statusCode())
+                .isEqualTo(201);
     }
 
-    private static RunningServer start(TestDirectory directory, String name, FakeMaster master, ReadMode mode) throws IOException {
-        return RunningServer.start(Files.createDirectories(directory.resolve(name)), config -> config
-                .withMasters(List.of(master.address())).withReadMode(mode).withLimits(limits(0, 1000)));
+    private static RunningServer start(TestDirectory directory, String name, FakeMaster master, ReadMode mode)
+            throws IOException {
+        return RunningServer.start(
+                Files.createDirectories(directory.resolve(name)),
+                config -> config.withMasters(List.of(master.address()))
+                        .withReadMode(mode)
+                        .withLimits(limits(0, 1000)));
     }
 
     /** Requests the large file without consuming the response, and waits until another read is throttled. */
     private static Socket readSlowly(RunningServer server) throws Exception {
         Socket slow = connect(server);
-        slow.getOutputStream().write(("GET " + FILE + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
-                .getBytes(StandardCharsets.ISO_8859_1));
-        Await.until("another read is rejected", TIMEOUT, () -> server.get("/3,02637037d6?proxied=true").statusCode() == 429);
+        slow.getOutputStream()
+                .write(("GET " + FILE + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
+                        .getBytes(StandardCharsets.ISO_8859_1));
+        Await.until(
+                "another read is rejected",
+                TIMEOUT,
+                () -> server.get("/3,02637037d6?proxied=true").statusCode() == 429);
         return slow;
     }
 
@@ -156,7 +183,17 @@ class ThrottleIT {
     private static Limits limits(long uploads, long downloads) {
         Duration timeout = Duration.ofMillis(200);
         return new Limits(
-                Limits.DEFAULT.fileBytes(), uploads, downloads, timeout, timeout, IDLE_TIMEOUT, Limits.DEFAULT.bodyMemoryBytes(),
-                Limits.DEFAULT.imageMemoryBytes(), Limits.DEFAULT.manifestMemoryBytes(), 0, 0, 0);
+                Limits.DEFAULT.fileBytes(),
+                uploads,
+                downloads,
+                timeout,
+                timeout,
+                IDLE_TIMEOUT,
+                Limits.DEFAULT.bodyMemoryBytes(),
+                Limits.DEFAULT.imageMemoryBytes(),
+                Limits.DEFAULT.manifestMemoryBytes(),
+                0,
+                0,
+                0);
     }
 }

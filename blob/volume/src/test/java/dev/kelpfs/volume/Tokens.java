@@ -18,8 +18,10 @@ final class Tokens {
         String text = encoded("{\"alg\":\"HS256\"}") + "." + encoded("{\"fid\":\"" + fileId + "\"}");
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-        return text + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(
-                mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
+        return text + "."
+                + Base64.getUrlEncoder()
+                        .withoutPadding()
+                        .encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns an Authorization header value that carries the token. */

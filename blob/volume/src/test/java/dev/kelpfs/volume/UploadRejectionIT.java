@@ -41,21 +41,26 @@ class UploadRejectionIT {
         assertThat(rejected.statusCode()).isEqualTo(400);
         assertThat(text(rejected)).contains("ttl").contains(ttl).contains("nothing was stored");
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
-        assertThat(server.put(FILE + "?type=replicate&ttl=" + ttl, new byte[10]).statusCode()).as("replica write").isEqualTo(201);
+        assertThat(server.put(FILE + "?type=replicate&ttl=" + ttl, new byte[10]).statusCode())
+                .as("replica write")
+                .isEqualTo(201);
     }
 
     /** A second file in the form, or fields that belong in the URL, would be silently dropped. */
     @ParameterizedTest
     @ValueSource(ints = {1, 1 << 20})
     void rejectsFormWithPartsThatWouldBeDropped(int bytes) throws Exception {
-        String file = "--x\r\nContent-Disposition: form-data; name=\"f\"; filename=\"a\"\r\n\r\n" + "a".repeat(bytes) + "\r\n";
+        String file = "--x\r\nContent-Disposition: form-data; name=\"f\"; filename=\"a\"\r\n\r\n" + "a".repeat(bytes)
+                + "\r\n";
         String field = "--x\r\nContent-Disposition: form-data; name=\"%s\"\r\n\r\n1d\r\n";
         assertThat(text(post(file + file))).contains("multiple files").contains("nothing was stored");
         assertThat(text(post(file + field.formatted("ttl")))).contains("?ttl=");
         assertThat(text(post(field.formatted("ttl") + file))).contains("?ttl=");
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
         String unused = "--x\r\nContent-Disposition: form-data; name=\"g\"; filename=\"\"\r\n\r\n\r\n";
-        assertThat(post(field.formatted("note") + file + field.formatted("submit") + unused).statusCode()).isEqualTo(201);
+        assertThat(post(field.formatted("note") + file + field.formatted("submit") + unused)
+                        .statusCode())
+                .isEqualTo(201);
         assertThat(server.get(FILE).body()).hasSize(bytes);
     }
 
@@ -77,20 +82,24 @@ class UploadRejectionIT {
         server.allocate(4, "000", "3m");
         assertThat(text(server.put("/4,01637037d6?ttl=1d", new byte[10]))).contains("/dir/assign?ttl=1d");
         assertThat(server.get("/4,01637037d6").statusCode()).isEqualTo(404);
-        assertThat(server.put("/4,01637037d6?ttl=3m", new byte[10]).statusCode()).isEqualTo(201);
+        assertThat(server.put("/4,01637037d6?ttl=3m", new byte[10]).statusCode())
+                .isEqualTo(201);
     }
 
     @Test
     void rejectsOversizedMetadata() throws Exception {
         String fits = "<".repeat(10_900);
-        assertThat(server.put(FILE, new byte[10], "Seaweed-Note", fits).statusCode()).isEqualTo(201);
+        assertThat(server.put(FILE, new byte[10], "Seaweed-Note", fits).statusCode())
+                .isEqualTo(201);
         assertThat(header(server.get(FILE), "Note")).isEqualTo(fits);
 
         HttpResponse<byte[]> rejected = server.put("/3,02637037d6", new byte[10], "Seaweed-Note", "<".repeat(11_000));
         assertThat(rejected.statusCode()).isEqualTo(400);
         assertThat(text(rejected)).contains("Seaweed- headers").contains("nothing was stored");
         assertThat(server.get("/3,02637037d6").statusCode()).isEqualTo(404);
-        assertThat(server.put("/3,02637037d6?type=replicate", new byte[10], "Seaweed-Note", "<".repeat(11_000)).statusCode())
-                .as("replica write").isEqualTo(201);
+        assertThat(server.put("/3,02637037d6?type=replicate", new byte[10], "Seaweed-Note", "<".repeat(11_000))
+                        .statusCode())
+                .as("replica write")
+                .isEqualTo(201);
     }
 }

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class UsableDirectoriesIT {
     private static RunningServer start(Path... directories) throws IOException {
         return RunningServer.start(
-                directories[0], config -> config.withDirectories(Stream.of(directories).map(DataDirectorySettings::of).toList()));
+                directories[0],
+                config -> config.withDirectories(
+                        Stream.of(directories).map(DataDirectorySettings::of).toList()));
     }
 
     private static String status(RunningServer server) throws Exception {
@@ -29,7 +31,9 @@ class UsableDirectoriesIT {
     void failedDiskDoesNotAffectOthers(TestDirectory directory) throws Exception {
         Path good = Files.createDirectory(directory.resolve("good"));
         Path other = directory.resolve("other");
-        assertThatThrownBy(() -> start(other, good)).as("on first start, a missing directory may be a typo").hasMessageContaining("does not exist");
+        assertThatThrownBy(() -> start(other, good))
+                .as("on first start, a missing directory may be a typo")
+                .hasMessageContaining("does not exist");
         Files.createDirectory(other);
         try (RunningServer server = start(other, good)) {
             assertThat(status(server)).contains(other.toString(), good.toString());

@@ -32,11 +32,14 @@ class VacuumIT {
 
     @BeforeEach
     void start(TestDirectory directory) throws Exception {
-        server = RunningServer.start(directory.path(), config ->
-                config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
+        server = RunningServer.start(
+                directory.path(),
+                config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
         server.allocate(3);
-        for (int i = 1; i <= FILES; i++) assertThat(server.put(path(i), content(i)).statusCode()).isEqualTo(201);
-        for (int i = 1; i <= FILES / 2; i++) assertThat(server.delete(path(i)).statusCode()).isEqualTo(202);
+        for (int i = 1; i <= FILES; i++)
+            assertThat(server.put(path(i), content(i)).statusCode()).isEqualTo(201);
+        for (int i = 1; i <= FILES / 2; i++)
+            assertThat(server.delete(path(i)).statusCode()).isEqualTo(202);
     }
 
     @AfterEach
@@ -54,30 +57,45 @@ class VacuumIT {
 
     private List<VacuumVolumeCompactResponse> compact(int volume) {
         List<VacuumVolumeCompactResponse> progress = new ArrayList<>();
-        server.admin().vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder().setVolumeId(volume).build())
+        server.admin()
+                .vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder()
+                        .setVolumeId(volume)
+                        .build())
                 .forEachRemaining(progress::add);
         return progress;
     }
 
     private VacuumVolumeCommitResponse commit(int volume) {
-        return server.admin().vacuumVolumeCommit(VacuumVolumeCommitRequest.newBuilder().setVolumeId(volume).build());
+        return server.admin()
+                .vacuumVolumeCommit(VacuumVolumeCommitRequest.newBuilder()
+                        .setVolumeId(volume)
+                        .build());
     }
 
     private void cleanUp(int volume) {
-        assertThat(server.admin().vacuumVolumeCleanup(VacuumVolumeCleanupRequest.newBuilder().setVolumeId(volume).build()))
+        assertThat(server.admin()
+                        .vacuumVolumeCleanup(VacuumVolumeCleanupRequest.newBuilder()
+                                .setVolumeId(volume)
+                                .build()))
                 .isNotNull();
     }
 
     private double garbage() {
-        return server.admin().vacuumVolumeCheck(VacuumVolumeCheckRequest.newBuilder().setVolumeId(3).build()).getGarbageRatio();
+        return server.admin()
+                .vacuumVolumeCheck(
+                        VacuumVolumeCheckRequest.newBuilder().setVolumeId(3).build())
+                .getGarbageRatio();
     }
 
     private long bytes() {
-        return server.admin().volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(3).build()).getVolumeSize();
+        return server.admin()
+                .volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(3).build())
+                .getVolumeSize();
     }
 
     private void assertLiveFilesIntact() throws Exception {
-        for (int i = FILES / 2 + 1; i <= FILES; i++) assertThat(server.get(path(i)).body()).isEqualTo(content(i));
+        for (int i = FILES / 2 + 1; i <= FILES; i++)
+            assertThat(server.get(path(i)).body()).isEqualTo(content(i));
         assertThat(server.get(path(1)).statusCode()).isEqualTo(404);
     }
 
@@ -92,11 +110,14 @@ class VacuumIT {
         assertThat(committed.getVolumeSize()).isEqualTo(bytes()).isLessThan(before * 2 / 3);
         assertThat(garbage()).isZero();
         assertLiveFilesIntact();
-        assertThat(server.get(path(FILES + 1)).body()).as("written between compact and commit").isEqualTo(content(FILES + 1));
+        assertThat(server.get(path(FILES + 1)).body())
+                .as("written between compact and commit")
+                .isEqualTo(content(FILES + 1));
         cleanUp(3);
         assertLiveFilesIntact();
         int metrics = server.server().port("metrics").orElseThrow();
-        assertThat(RunningServer.text(server.send(metrics, "GET", "/metrics", new byte[0]))).as("metric names used by SeaweedFS alerts")
+        assertThat(RunningServer.text(server.send(metrics, "GET", "/metrics", new byte[0])))
+                .as("metric names used by SeaweedFS alerts")
                 .contains("SeaweedFS_volumeServer_vacuuming_compact_count{success=\"true\"} 1")
                 .contains("SeaweedFS_volumeServer_vacuuming_commit_count{success=\"true\"} 1");
     }
@@ -106,7 +127,8 @@ class VacuumIT {
         long before = bytes();
         compact(3);
         cleanUp(3);
-        assertThatThrownBy(() -> commit(3)).isInstanceOf(StatusRuntimeException.class)
+        assertThatThrownBy(() -> commit(3))
+                .isInstanceOf(StatusRuntimeException.class)
                 .hasMessageContaining("compact swap aborted: missing .cpd/.cpx");
         assertThat(bytes()).isEqualTo(before);
         assertLiveFilesIntact();
@@ -114,12 +136,20 @@ class VacuumIT {
 
     @Test
     void rejectsUnknownVolumeAndCommitDuringShutdown() throws Exception {
-        assertThatThrownBy(() -> compact(9)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("not found");
-        assertThatThrownBy(() -> commit(9)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("not found");
-        assertThatThrownBy(() -> cleanUp(9)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("not found");
+        assertThatThrownBy(() -> compact(9))
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessageContaining("not found");
+        assertThatThrownBy(() -> commit(9))
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessageContaining("not found");
+        assertThatThrownBy(() -> cleanUp(9))
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessageContaining("not found");
         compact(3);
         server.admin().volumeServerLeave(VolumeServerLeaveRequest.getDefaultInstance());
-        assertThatThrownBy(() -> commit(3)).isInstanceOf(StatusRuntimeException.class).hasMessageContaining("shutting down");
+        assertThatThrownBy(() -> commit(3))
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessageContaining("shutting down");
         assertLiveFilesIntact();
     }
 }

@@ -40,14 +40,19 @@ class WarmUpIT {
         Path data = Files.createDirectory(directory.resolve("data"));
         Files.createFile(Files.createDirectory(data.resolve(".warm-up")).resolve("left by a killed server"));
         try (RunningServer server = RunningServer.start(
-                data, config -> config.withWarmsUp(true).withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)),
+                data,
+                config -> config.withWarmsUp(true)
+                        .withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)),
                 new ForwardingDisk(RealDisk.create(), CountingFile::new))) {
             Await.until("files are stored", Await.MAX_TIMEOUT, () -> writes.get() >= WRITES);
 
             assertThat(namesIn(data)).doesNotContain(".warm-up");
-            byte[] metrics = server.send(server.server().port("metrics").orElseThrow(), "GET", "/metrics", new byte[0]).body();
-            assertThat(new String(metrics, StandardCharsets.UTF_8)).contains("SeaweedFS_volumeServer_")
-                    .doesNotContain("SeaweedFS_volumeServer_request_total{").doesNotContain("SeaweedFS_volumeServer_volumes{");
+            byte[] metrics = server.send(server.server().port("metrics").orElseThrow(), "GET", "/metrics", new byte[0])
+                    .body();
+            assertThat(new String(metrics, StandardCharsets.UTF_8))
+                    .contains("SeaweedFS_volumeServer_")
+                    .doesNotContain("SeaweedFS_volumeServer_request_total{")
+                    .doesNotContain("SeaweedFS_volumeServer_volumes{");
         }
         assertThat(namesIn(data)).doesNotContain(".warm-up").noneMatch(name -> name.endsWith(".dat"));
     }

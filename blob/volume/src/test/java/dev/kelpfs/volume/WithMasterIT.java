@@ -45,6 +45,7 @@ class WithMasterIT {
     private final RpcRuntime runtime = RpcRuntime.start(1, handlers);
     /** Reserved so that no other process takes the ports while the master is down. */
     private final PortPair ports = PortPair.reserve();
+
     private FakeMaster master;
 
     @BeforeEach
@@ -61,10 +62,11 @@ class WithMasterIT {
     }
 
     private RunningServer start(TestDirectory directory, ReadMode mode) throws Exception {
-        RunningServer server = RunningServer.start(directory.path(), config -> config
-                .withMasters(List.of(master.address()))
-                .withReadMode(mode)
-                .withIdentity(ServerIdentity.NONE.in("dc1", "rack1")));
+        RunningServer server = RunningServer.start(
+                directory.path(),
+                config -> config.withMasters(List.of(master.address()))
+                        .withReadMode(mode)
+                        .withIdentity(ServerIdentity.NONE.in("dc1", "rack1")));
         assertThat(master.next().hasVolumeDigest()).as("full heartbeat").isTrue();
         assertThat(master.next().getHasNoEcShards()).as("shard heartbeat").isTrue();
         return server;
@@ -76,8 +78,10 @@ class WithMasterIT {
             standalone.allocate(3);
             standalone.put(FILE, HELLO);
         }
-        try (RunningServer server = RunningServer.start(directory.path(), config -> config
-                .withMasters(List.of(master.address())).withIdentity(ServerIdentity.NONE.in("dc1", "rack1")))) {
+        try (RunningServer server = RunningServer.start(
+                directory.path(),
+                config -> config.withMasters(List.of(master.address()))
+                        .withIdentity(ServerIdentity.NONE.in("dc1", "rack1")))) {
             Heartbeat full = master.next();
             assertThat(full.getIp()).isEqualTo("127.0.0.1");
             assertThat(full.getPort()).isEqualTo(server.address().httpPort());
@@ -86,7 +90,8 @@ class WithMasterIT {
             assertThat(full.getPublicUrl()).isEqualTo(server.address().http());
             assertThat(full.getDataCenter()).isEqualTo("dc1");
             assertThat(full.getMaxFileKey()).isEqualTo(1);
-            assertThat(full.getMaxVolumeCountsList()).containsExactly(OfDiskType.newBuilder().setNumber(8).build());
+            assertThat(full.getMaxVolumeCountsList())
+                    .containsExactly(OfDiskType.newBuilder().setNumber(8).build());
             assertThat(full.getLocationUuidsList()).hasSize(1);
             assertThat(full.getDiskTagsList()).hasSize(1);
             assertThat(full.getVolumesList()).singleElement().satisfies(volume -> {
@@ -103,16 +108,23 @@ class WithMasterIT {
     void rejectsForeignLeaderAndReportsItInStatus(TestDirectory directory) throws Exception {
         Files.writeString(directory.path().resolve(".kelp-masters"), "cluster a\n");
         master.advertise("b", master.address(), master.address());
-        try (RunningServer server = RunningServer.start(directory.path(), config -> config.withMasters(List.of(master.address())))) {
+        try (RunningServer server =
+                RunningServer.start(directory.path(), config -> config.withMasters(List.of(master.address())))) {
             Await.until("the status reports both clusters", TIMEOUT, () -> {
                 master.publishView();
                 String status = new String(server.get("/status").body(), StandardCharsets.UTF_8);
-                return status.contains("\"RefusedMaster\":\"master " + master.address().http() + " leads cluster b")
-                        && status.contains("belongs to cluster a") && status.contains(".kelp-masters");
+                return status.contains(
+                                "\"RefusedMaster\":\"master " + master.address().http() + " leads cluster b")
+                        && status.contains("belongs to cluster a")
+                        && status.contains(".kelp-masters");
             });
             master.publishView();
-            assertThat(new String(server.get("/ui/index.html").body(), StandardCharsets.UTF_8)).contains("Master rejected: ").contains("cluster b");
-            assertThat(server.get("/readyz").statusCode()).as("readiness depends only on local state").isEqualTo(200);
+            assertThat(new String(server.get("/ui/index.html").body(), StandardCharsets.UTF_8))
+                    .contains("Master rejected: ")
+                    .contains("cluster b");
+            assertThat(server.get("/readyz").statusCode())
+                    .as("readiness depends only on local state")
+                    .isEqualTo(200);
             assertThat(master.unreadHeartbeats()).isZero();
         }
     }
@@ -121,10 +133,15 @@ class WithMasterIT {
     void unservedVolumesAreReportedAndTheirIdsNotReused(TestDirectory directory) throws Exception {
         Path info = directory.path().resolve("5.vif");
         Files.writeString(info, "{\"files\":[{\"backendType\":\"s3\",\"key\":\"k\"}]}");
-        try (RunningServer server = RunningServer.start(directory.path(), config -> config.withMasters(List.of(master.address())))) {
-            assertThat(master.next().getDeletedVolumesList()).extracting(VolumeShortInformationMessage::getId).containsExactly(5);
-            assertThatThrownBy(() -> server.allocate(5)).isInstanceOf(StatusRuntimeException.class)
-                    .hasMessageContaining("volume id 5 is in use").hasMessageContaining("remote tier");
+        try (RunningServer server =
+                RunningServer.start(directory.path(), config -> config.withMasters(List.of(master.address())))) {
+            assertThat(master.next().getDeletedVolumesList())
+                    .extracting(VolumeShortInformationMessage::getId)
+                    .containsExactly(5);
+            assertThatThrownBy(() -> server.allocate(5))
+                    .isInstanceOf(StatusRuntimeException.class)
+                    .hasMessageContaining("volume id 5 is in use")
+                    .hasMessageContaining("remote tier");
             server.allocate(6);
         }
         assertThat(info).content().contains("s3");
@@ -140,15 +157,23 @@ class WithMasterIT {
                 assertThat(volume.getVersion()).isEqualTo(3);
             });
             Heartbeat full = master.next("its size and flags are reported", beat -> beat.getChangedVolumesCount() > 0);
-            assertThat(full.getChangedVolumesList()).singleElement()
+            assertThat(full.getChangedVolumesList())
+                    .singleElement()
                     .satisfies(volume -> assertThat(volume.getReadOnly()).isFalse());
-            server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
+            server.admin()
+                    .volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
+                            .setVolumeId(3)
+                            .build());
             Heartbeat marked = master.next("the change is reported", beat -> beat.getChangedVolumesCount() > 0);
-            assertThat(marked.getChangedVolumesList()).singleElement()
+            assertThat(marked.getChangedVolumesList())
+                    .singleElement()
                     .satisfies(volume -> assertThat(volume.getReadOnly()).isTrue());
-            server.admin().volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(3).build());
+            server.admin()
+                    .volumeDelete(
+                            VolumeDeleteRequest.newBuilder().setVolumeId(3).build());
             Heartbeat deleted = master.next("the deletion is reported", beat -> beat.getDeletedVolumesCount() > 0);
-            assertThat(deleted.getDeletedVolumesList()).singleElement()
+            assertThat(deleted.getDeletedVolumesList())
+                    .singleElement()
                     .satisfies(volume -> assertThat(volume.getId()).isEqualTo(3));
         }
     }
@@ -158,7 +183,9 @@ class WithMasterIT {
         RunningServer server = start(directory, ReadMode.LOCAL);
         server.close();
 
-        Heartbeat deregistration = master.next("the deregistration heartbeat arrives", beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
+        Heartbeat deregistration = master.next(
+                "the deregistration heartbeat arrives",
+                beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
         assertThat(deregistration.getMaxVolumeCountsList()).isEmpty();
         assertThat(master.nextEnd()).isEqualTo("closed");
     }
@@ -166,8 +193,9 @@ class WithMasterIT {
     /** The pre-stop delay counts from deregistration, because other servers in the same process may stop first. */
     @Test
     void busyServerStopsAfterPreStopDelay(TestDirectory directory) throws Exception {
-        RunningServer server = RunningServer.start(directory.path(), config -> config
-                .withMasters(List.of(master.address())).withPreStop(Duration.ofHours(1)));
+        RunningServer server = RunningServer.start(
+                directory.path(),
+                config -> config.withMasters(List.of(master.address())).withPreStop(Duration.ofHours(1)));
         master.next();
         Thread client = Thread.ofVirtual().start(() -> {
             try {
@@ -191,10 +219,14 @@ class WithMasterIT {
             assertThat(server.get(FILE).body()).isEqualTo(HELLO);
             assertThat(server.get("/healthz").statusCode()).isEqualTo(200);
             HttpResponse<byte[]> unknown = server.get("/10,01637037d6");
-            assertThat(unknown.statusCode()).as("cannot tell whether the file exists").isEqualTo(503);
+            assertThat(unknown.statusCode())
+                    .as("cannot tell whether the file exists")
+                    .isEqualTo(503);
             assertThat(new String(unknown.body(), StandardCharsets.UTF_8)).contains("volume 10 is not on this server");
             master = FakeMaster.start(runtime, ports.grpc(), FakeMaster.accepting(SIZE_LIMIT));
-            assertThat(master.next().getVolumesCount()).as("volumes are reported again").isEqualTo(1);
+            assertThat(master.next().getVolumesCount())
+                    .as("volumes are reported again")
+                    .isEqualTo(1);
         }
     }
 
@@ -207,7 +239,9 @@ class WithMasterIT {
             assertThat(header(redirect, "Location"))
                     .isEqualTo("http://127.0.0.2:8080/9,01637037d6_1.jpg?collection=a%20b&width=20&proxied=true");
             master.setVolumeLocations(server.address().http());
-            assertThat(server.get("/10,01637037d6").statusCode()).as("this server is the only listed location").isEqualTo(404);
+            assertThat(server.get("/10,01637037d6").statusCode())
+                    .as("this server is the only listed location")
+                    .isEqualTo(404);
         }
     }
 
@@ -215,16 +249,23 @@ class WithMasterIT {
     void readOnlyMarksAreReportedToTheMaster(TestDirectory directory) throws Exception {
         try (RunningServer server = start(directory, ReadMode.LOCAL)) {
             server.allocate(3, "010", "3d");
-            server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
+            server.admin()
+                    .volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
+                            .setVolumeId(3)
+                            .build());
             for (int i = 0; i < 2; i++) {
                 var mark = master.nextMark();
-                assertThat(mark.getIp() + ":" + mark.getPort()).isEqualTo(server.address().http());
+                assertThat(mark.getIp() + ":" + mark.getPort())
+                        .isEqualTo(server.address().http());
                 assertThat(mark.getVolumeId()).isEqualTo(3);
                 assertThat(mark.getReplicaPlacement()).isEqualTo(10);
                 assertThat(mark.getTtl()).isNotZero();
                 assertThat(mark.getIsReadonly()).isTrue();
             }
-            server.admin().volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(3).build());
+            server.admin()
+                    .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder()
+                            .setVolumeId(3)
+                            .build());
             assertThat(master.nextMark().getIsReadonly()).isFalse();
         }
     }
@@ -232,7 +273,10 @@ class WithMasterIT {
     @Test
     void pingsItsMaster(TestDirectory directory) throws Exception {
         try (RunningServer server = start(directory, ReadMode.LOCAL)) {
-            PingRequest ping = PingRequest.newBuilder().setTargetType("master").setTarget(master.address().http()).build();
+            PingRequest ping = PingRequest.newBuilder()
+                    .setTargetType("master")
+                    .setTarget(master.address().http())
+                    .build();
             assertThat(server.admin().ping(ping).getRemoteTimeNs()).isEqualTo(1);
         }
     }

@@ -52,11 +52,13 @@ class WriteIT {
 
     @Test
     void storesFormAndReturnsMetadata() throws Exception {
-        String part = "Content-Disposition: form-data; name=\"f\"; filename=\"C:\\\\x\\\\a.png\"\r\nContent-Type: image/png";
+        String part =
+                "Content-Disposition: form-data; name=\"f\"; filename=\"C:\\\\x\\\\a.png\"\r\nContent-Type: image/png";
         HttpResponse<byte[]> stored = server.postForm(FILE, part, HELLO);
 
         assertThat(stored.statusCode()).isEqualTo(201);
-        assertThat(text(stored)).isEqualTo("{\"name\":\"a.png\",\"size\":5,\"eTag\":\"9a71bb4c\",\"mime\":\"image/png\"}");
+        assertThat(text(stored))
+                .isEqualTo("{\"name\":\"a.png\",\"size\":5,\"eTag\":\"9a71bb4c\",\"mime\":\"image/png\"}");
         assertThat(header(stored, "ETag")).isEqualTo("\"9a71bb4c\"");
         assertThat(stored.headers().firstValue("Content-MD5")).hasValue("");
         HttpResponse<byte[]> read = server.get(FILE);
@@ -78,14 +80,21 @@ class WriteIT {
         byte[] data = Seed.announced("sizes").bytes(bytes);
 
         assertThat(server.put("/3,01637037d6", data).statusCode()).isEqualTo(201);
-        assertThat(server.postForm("/3,02637037d6", PLAIN_PART, data).statusCode()).isEqualTo(201);
-        assertThat(server.putChunked("/3,03637037d6", new ByteArrayInputStream(data)).statusCode()).isEqualTo(201);
-        assertThat(server.send("POST", "/3,04637037d6?fsync=true", data, "Content-Type", "a/b").statusCode()).isEqualTo(201);
-        for (int key = 1; key <= 4; key++) assertThat(server.get("/3,0" + key + "637037d6").body()).isEqualTo(data);
+        assertThat(server.postForm("/3,02637037d6", PLAIN_PART, data).statusCode())
+                .isEqualTo(201);
+        assertThat(server.putChunked("/3,03637037d6", new ByteArrayInputStream(data))
+                        .statusCode())
+                .isEqualTo(201);
+        assertThat(server.send("POST", "/3,04637037d6?fsync=true", data, "Content-Type", "a/b")
+                        .statusCode())
+                .isEqualTo(201);
+        for (int key = 1; key <= 4; key++)
+            assertThat(server.get("/3,0" + key + "637037d6").body()).isEqualTo(data);
 
         server.close();
         server = RunningServer.start(directory);
-        for (int key = 1; key <= 4; key++) assertThat(server.get("/3,0" + key + "637037d6").body()).isEqualTo(data);
+        for (int key = 1; key <= 4; key++)
+            assertThat(server.get("/3,0" + key + "637037d6").body()).isEqualTo(data);
     }
 
     @Test
@@ -93,8 +102,12 @@ class WriteIT {
         String body = "--xyz\r\nContent-Disposition: form-data; name=\"field\"\r\n\r\nvalue\r\n"
                 + "--xyz\r\nContent-Disposition: form-data; name=\"file\"; filename*=utf-8''h%C3%B6hle.bin\r\n\r\n"
                 + "hello\r\n--xyz--\r\n";
-        HttpResponse<byte[]> stored = server.send("POST", FILE, body.getBytes(StandardCharsets.US_ASCII),
-                "Content-Type", "Multipart/Form-Data; boundary=xyz");
+        HttpResponse<byte[]> stored = server.send(
+                "POST",
+                FILE,
+                body.getBytes(StandardCharsets.US_ASCII),
+                "Content-Type",
+                "Multipart/Form-Data; boundary=xyz");
 
         assertThat(text(stored)).contains("\"name\":\"h\u00f6hle.bin\"").contains("\"size\":5");
         assertThat(server.get(FILE).body()).isEqualTo(HELLO);
@@ -108,7 +121,8 @@ class WriteIT {
         assertThat(again.statusCode()).isEqualTo(204);
         assertThat(header(again, "ETag")).isEqualTo("\"9a71bb4c\"");
         assertThat(again.body()).isEmpty();
-        assertThat(server.put(FILE, "other".getBytes(StandardCharsets.US_ASCII)).statusCode()).isEqualTo(201);
+        assertThat(server.put(FILE, "other".getBytes(StandardCharsets.US_ASCII)).statusCode())
+                .isEqualTo(201);
         assertThat(text(server.get(FILE))).isEqualTo("other");
     }
 
@@ -120,35 +134,53 @@ class WriteIT {
         server.put("/3,02637037d6?ttl=3m", HELLO);
         server.advanceClock(Duration.ofMinutes(2));
         assertThat(server.get(FILE).body()).isEqualTo(HELLO);
-        assertThat(server.put("/3,02637037d6?ttl=3m", HELLO).statusCode()).as("the TTL restarts").isEqualTo(201);
+        assertThat(server.put("/3,02637037d6?ttl=3m", HELLO).statusCode())
+                .as("the TTL restarts")
+                .isEqualTo(201);
         server.advanceClock(Duration.ofMinutes(2));
         assertThat(server.get("/3,02637037d6").body()).isEqualTo(HELLO);
     }
 
     @Test
     void emptyFileStoresNoMetadata() throws Exception {
-        HttpResponse<byte[]> stored = server.postForm(FILE, "Content-Disposition: form-data; name=\"f\"; filename=\"a.png\"", new byte[0]);
+        HttpResponse<byte[]> stored =
+                server.postForm(FILE, "Content-Disposition: form-data; name=\"f\"; filename=\"a.png\"", new byte[0]);
         assertThat(text(stored)).isEqualTo("{\"size\":0,\"eTag\":\"00000000\"}");
-        assertThat(server.put(FILE, new byte[0], "Seaweed-Owner", "me").statusCode()).isEqualTo(400);
+        assertThat(server.put(FILE, new byte[0], "Seaweed-Owner", "me").statusCode())
+                .isEqualTo(400);
         assertThat(text(server.put(FILE + "?ttl=3m", new byte[0]))).contains("/dir/assign?ttl=3m");
         String longName = "n".repeat(300);
-        assertThat(text(server.postForm("/3,02637037d6", "Content-Disposition: form-data; filename=\"" + longName + "\"", HELLO)))
-                .as("an oversized name is not echoed").doesNotContain("name");
+        assertThat(text(server.postForm(
+                        "/3,02637037d6", "Content-Disposition: form-data; filename=\"" + longName + "\"", HELLO)))
+                .as("an oversized name is not echoed")
+                .doesNotContain("name");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "?ts=yesterday | Accept: x | 400", "?ts=-1 | Accept: x | 400", "?fsync=yes | Accept: x | 400", "?cm=maybe | Accept: x | 400",
-        "?collection=news | Accept: x | 400", "?replication=001 | Accept: x | 400",
-        "'' | Content-Encoding: gzip | 400", "'' | Content-Range: bytes 0-4/10 | 400",
-        "'' | If-None-Match: * | 501", "'' | If-Match: \"9a71bb4c\" | 501", "'' | If-Unmodified-Since: Tue, 14 Nov 2023 22:13:20 GMT | 501",
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "?ts=yesterday | Accept: x | 400",
+                "?ts=-1 | Accept: x | 400",
+                "?fsync=yes | Accept: x | 400",
+                "?cm=maybe | Accept: x | 400",
+                "?collection=news | Accept: x | 400",
+                "?replication=001 | Accept: x | 400",
+                "'' | Content-Encoding: gzip | 400",
+                "'' | Content-Range: bytes 0-4/10 | 400",
+                "'' | If-None-Match: * | 501",
+                "'' | If-Match: \"9a71bb4c\" | 501",
+                "'' | If-Unmodified-Since: Tue, 14 Nov 2023 22:13:20 GMT | 501",
+            })
     void rejectsUnsupportedOptions(String query, String header, int status) throws Exception {
         String[] given = header.split(": ", 2);
         HttpResponse<byte[]> rejected = server.put(FILE + query, HELLO, given[0], given[1]);
         assertThat(rejected.statusCode()).as(text(rejected)).isEqualTo(status);
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
-        assertThat(server.put(FILE + "?collection=&replication=000&fsync=1", HELLO).statusCode()).as("matching parameters are accepted").isEqualTo(201);
+        assertThat(server.put(FILE + "?collection=&replication=000&fsync=1", HELLO)
+                        .statusCode())
+                .as("matching parameters are accepted")
+                .isEqualTo(201);
     }
 
     @Test
@@ -163,31 +195,39 @@ class WriteIT {
 
         HttpResponse<byte[]> rejected = server.put("/3,01637037d7", "other".getBytes(StandardCharsets.US_ASCII));
         assertThat(rejected.statusCode()).isEqualTo(500);
-        assertThat(text(rejected)).contains("mismatching cookie 637037d7: the key belongs to another file; request a new file id from a master");
+        assertThat(text(rejected))
+                .contains(
+                        "mismatching cookie 637037d7: the key belongs to another file; request a new file id from a master");
         assertThat(server.get(FILE).body()).isEqualTo(HELLO);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "POST | /3,01637037d6 | ''                                        | Content-Type",
-        "POST | /3,01637037d6 | multipart/form-data                       | boundary",
-        "POST | /3,01637037d6 | multipart/form-data; boundary=            | Content-Type",
-        "POST | /3,01637037d6 | form-data                                 | multipart/form-data",
-        "PUT  | /3,01637037d6 | text/plain; charset                       | Content-Type",
-        "PUT  | /3,01637037d6 | text/                                     | Content-Type",
-        "PUT  | /3,01637037d6?a=%zz | ''                                  | %",
-        "PUT  | /3,01637037d6?a;b | ''                                    | semicolon",
-        "PUT  | /invalid,12345678 | ''                                    | volume id",
-        "PUT  | /1,bad        | ''                                        | bad key",
-        "PUT  | /3/01637037d6 | ''                                        | bad key",
-        "POST | /3,01637037d6 | multipart/form-data; boundary=other       | ''",
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "POST | /3,01637037d6 | ''                                        | Content-Type",
+                "POST | /3,01637037d6 | multipart/form-data                       | boundary",
+                "POST | /3,01637037d6 | multipart/form-data; boundary=            | Content-Type",
+                "POST | /3,01637037d6 | form-data                                 | multipart/form-data",
+                "PUT  | /3,01637037d6 | text/plain; charset                       | Content-Type",
+                "PUT  | /3,01637037d6 | text/                                     | Content-Type",
+                "PUT  | /3,01637037d6?a=%zz | ''                                  | %",
+                "PUT  | /3,01637037d6?a;b | ''                                    | semicolon",
+                "PUT  | /invalid,12345678 | ''                                    | volume id",
+                "PUT  | /1,bad        | ''                                        | bad key",
+                "PUT  | /3/01637037d6 | ''                                        | bad key",
+                "POST | /3,01637037d6 | multipart/form-data; boundary=other       | ''",
+            })
     void malformedUploadsAreClientErrors(String method, String path, String type, String reason) throws Exception {
         String head = type.isEmpty() ? "" : "Content-Type: " + type + "\r\n";
         String response = server.raw(method + " " + path + " HTTP/1.1\r\nHost: x\r\n" + head
                 + "Content-Length: 5\r\nConnection: close\r\n\r\nhello");
 
-        assertThat(response).startsWith("HTTP/1.1 400 ").contains("application/json").contains("{\"error\":\"").contains(reason);
+        assertThat(response)
+                .startsWith("HTTP/1.1 400 ")
+                .contains("application/json")
+                .contains("{\"error\":\"")
+                .contains(reason);
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
     }
 
@@ -195,10 +235,12 @@ class WriteIT {
     void truncatedBodyStoresNothing() throws Exception {
         server.rawThenHalfClose("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: 50\r\n\r\nhello");
         server.rawThenHalfClose("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nContent-Length: 500000\r\n\r\nhello");
-        server.rawThenHalfClose("PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n");
+        server.rawThenHalfClose(
+                "PUT " + FILE + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n");
         byte[] form = RunningServer.form(PLAIN_PART, HELLO);
         byte[] truncated = Arrays.copyOf(form, form.length - 8);
-        HttpResponse<byte[]> response = server.send("POST", FILE, truncated, "Content-Type", "multipart/form-data; boundary=xyz");
+        HttpResponse<byte[]> response =
+                server.send("POST", FILE, truncated, "Content-Type", "multipart/form-data; boundary=xyz");
 
         assertThat(response.statusCode()).isEqualTo(400);
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
@@ -208,7 +250,8 @@ class WriteIT {
     @ValueSource(ints = {10, 200_000})
     void verifiesContentMd5(int bytes) throws Exception {
         byte[] data = Seed.announced("md5").bytes(bytes);
-        String md5 = Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(data));
+        String md5 = Base64.getEncoder()
+                .encodeToString(MessageDigest.getInstance("MD5").digest(data));
 
         HttpResponse<byte[]> wrong = server.put(FILE, data, "Content-MD5", "AAAAAAAAAAAAAAAAAAAAAA==");
         assertThat(wrong.statusCode()).isEqualTo(400);
@@ -217,18 +260,22 @@ class WriteIT {
         assertThat(right.statusCode()).isEqualTo(201);
         assertThat(header(right, "Content-MD5")).isEqualTo(md5);
         assertThat(text(right)).contains("\"contentMd5\":\"" + md5 + "\"");
-        assertThat(server.postForm("/3,02637037d6", PLAIN_PART + "\r\nContent-MD5: " + md5, data).statusCode()).isEqualTo(201);
+        assertThat(server.postForm("/3,02637037d6", PLAIN_PART + "\r\nContent-MD5: " + md5, data)
+                        .statusCode())
+                .isEqualTo(201);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {5, 300_000})
     void rejectsFilesOverSizeLimit(int limit) throws Exception {
         server.close();
-        server = RunningServer.start(directory, config -> config.withLimits(config.limits().withFileBytes(limit)));
+        server = RunningServer.start(
+                directory, config -> config.withLimits(config.limits().withFileBytes(limit)));
         byte[] data = Seed.announced("limit").bytes(limit + 1);
 
         assertThat(text(server.put(FILE, data))).contains("file over the limited " + limit + " bytes");
-        assertThat(server.putChunked(FILE, new ByteArrayInputStream(data)).statusCode()).isEqualTo(400);
+        assertThat(server.putChunked(FILE, new ByteArrayInputStream(data)).statusCode())
+                .isEqualTo(400);
         assertThat(server.postForm(FILE, PLAIN_PART, data).statusCode()).isEqualTo(400);
         assertThat(server.get(FILE).statusCode()).isEqualTo(404);
         assertThat(server.put(FILE, Arrays.copyOf(data, limit)).statusCode()).isEqualTo(201);
@@ -237,8 +284,8 @@ class WriteIT {
     @Test
     void compressesTextAndKeepsPairs() throws Exception {
         byte[] lines = "a line of text\n".repeat(500).getBytes(StandardCharsets.US_ASCII);
-        HttpResponse<byte[]> stored = server.put(
-                FILE, lines, "Content-Type", "text/plain", "seaweed-owner", "me", "Seaweed-b-C", "<1>");
+        HttpResponse<byte[]> stored =
+                server.put(FILE, lines, "Content-Type", "text/plain", "seaweed-owner", "me", "Seaweed-b-C", "<1>");
         assertThat(text(stored)).contains("\"size\":" + lines.length);
 
         HttpResponse<byte[]> gzipped = server.get(FILE, "Accept-Encoding", "br, gzip");
@@ -248,20 +295,26 @@ class WriteIT {
         assertThat(header(gzipped, "B-C")).isEqualTo("<1>");
         assertThat(server.get(FILE).body()).isEqualTo(lines);
         server.put("/3,02637037d6?type=replicate", lines, "Content-Type", "text/plain");
-        assertThat(header(server.get("/3,02637037d6", "Accept-Encoding", "gzip"), "Content-Encoding")).isEmpty();
+        assertThat(header(server.get("/3,02637037d6", "Accept-Encoding", "gzip"), "Content-Encoding"))
+                .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"POST", "PUT"})
     void storesFormUrlEncodedBodyVerbatim(String method) throws Exception {
         for (String type : List.of("application/x-www-form-urlencoded", "Application/X-WWW-Form-URLEncoded")) {
-            for (byte[] data : List.of("a=b".getBytes(StandardCharsets.US_ASCII), "100%; no form".getBytes(StandardCharsets.US_ASCII),
+            for (byte[] data : List.of(
+                    "a=b".getBytes(StandardCharsets.US_ASCII),
+                    "100%; no form".getBytes(StandardCharsets.US_ASCII),
                     new byte[3_000_000])) {
                 String file = "/3,0" + type.charAt(0) % 10 + data.length % 10 + "637037d6.png";
-                assertThat(server.send(method, file, data, "Content-Type", type).statusCode()).isEqualTo(201);
+                assertThat(server.send(method, file, data, "Content-Type", type).statusCode())
+                        .isEqualTo(201);
                 HttpResponse<byte[]> stored = server.get(file);
                 assertThat(stored.body()).isEqualTo(data);
-                assertThat(header(stored, "Content-Type")).as("derived from the file name").isEqualTo("image/png");
+                assertThat(header(stored, "Content-Type"))
+                        .as("derived from the file name")
+                        .isEqualTo("image/png");
             }
         }
     }
@@ -269,7 +322,9 @@ class WriteIT {
     @Test
     void readOnlyVolumeRejectsWritesAndDeletes() throws Exception {
         server.put(FILE, HELLO);
-        server.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
+        server.admin()
+                .volumeMarkReadonly(
+                        VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
 
         HttpResponse<byte[]> rejected = server.put("/3,02637037d6", HELLO);
         assertThat(rejected.statusCode()).isEqualTo(500);
@@ -290,11 +345,15 @@ class WriteIT {
         server.put("/4,03637037d6", HELLO);
         server.close();
         byte[] rows = Files.readAllBytes(indexes.resolve("4.idx"));
-        Files.write(indexes.resolve("4.idx"), ByteBuffer.wrap(rows).putLong(0, 9).array());
+        Files.write(
+                indexes.resolve("4.idx"), ByteBuffer.wrap(rows).putLong(0, 9).array());
         server = RunningServer.start(directory, config -> config.withIndexDirectory(Optional.of(indexes)));
-        for (HttpResponse<byte[]> rejected : List.of(server.put("/4,02637037d6", HELLO), server.delete("/4,03637037d6"))) {
+        for (HttpResponse<byte[]> rejected :
+                List.of(server.put("/4,02637037d6", HELLO), server.delete("/4,03637037d6"))) {
             assertThat(rejected.statusCode()).isEqualTo(500);
-            assertThat(text(rejected)).contains("read only", "4.dat", "4.idx").doesNotContain(directory.toString(), "indexes");
+            assertThat(text(rejected))
+                    .contains("read only", "4.dat", "4.idx")
+                    .doesNotContain(directory.toString(), "indexes");
         }
     }
 
@@ -306,10 +365,13 @@ class WriteIT {
         assertThat(rejected.statusCode()).isEqualTo(500);
         assertThat(text(rejected)).contains("replication");
         assertThat(server.get("/4,01637037d6").statusCode()).isEqualTo(404);
-        assertThat(server.put("/4,01637037d6?type=replicate", HELLO).statusCode()).isEqualTo(201);
+        assertThat(server.put("/4,01637037d6?type=replicate", HELLO).statusCode())
+                .isEqualTo(201);
         assertThat(server.delete("/4,01637037d6").statusCode()).isEqualTo(500);
         assertThat(server.delete("/4,01637037d6?type=replicate").statusCode()).isEqualTo(202);
-        assertThat(server.put("/9,01637037d6", HELLO).statusCode()).as("unknown volume").isEqualTo(500);
+        assertThat(server.put("/9,01637037d6", HELLO).statusCode())
+                .as("unknown volume")
+                .isEqualTo(500);
     }
 
     @Test
@@ -329,7 +391,9 @@ class WriteIT {
         }
         assertThat(text(server.delete("/3,zz"))).contains("Invalid fid: ");
         server.put("/3,06637037d6", new byte[0]);
-        assertThat(server.delete("/3,06deadbeef").statusCode()).as("the cookie also protects an empty file").isEqualTo(400);
+        assertThat(server.delete("/3,06deadbeef").statusCode())
+                .as("the cookie also protects an empty file")
+                .isEqualTo(400);
         assertThat(server.get("/3,06637037d6").statusCode()).isEqualTo(200);
         assertThat(text(server.delete("/3,06637037d6"))).isEqualTo("{\"size\":0}");
         assertThat(server.get("/3,06637037d6").statusCode()).isEqualTo(404);

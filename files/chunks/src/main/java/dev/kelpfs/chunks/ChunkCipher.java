@@ -49,7 +49,8 @@ final class ChunkCipher {
      */
     static byte[] decrypt(byte[] stored, byte[] key) throws IOException {
         if (stored.length < OVERHEAD_BYTES) {
-            throw new IOException("encrypted chunk too short: expected at least " + OVERHEAD_BYTES + " bytes, got " + stored.length);
+            throw new IOException(
+                    "encrypted chunk too short: expected at least " + OVERHEAD_BYTES + " bytes, got " + stored.length);
         }
         byte[] nonce = new byte[NONCE_BYTES];
         System.arraycopy(stored, 0, nonce, 0, NONCE_BYTES);

@@ -12,6 +12,7 @@ import java.io.InputStream;
 final class ChunkContents {
     /** Chunks are stored compressed only if that is smaller, so this is enough for the gzip header and trailer. */
     private static final int SLACK_BYTES = 1 << 10;
+
     private static final int MAX_ENCRYPTED_BYTES = 256 << 20;
 
     private final ChunkStore store;
@@ -29,7 +30,8 @@ final class ChunkContents {
         if (chunk.getCipherKey().isEmpty()) return 0;
         boolean fits = chunk.getSize() >= 0 && chunk.getSize() <= MAX_ENCRYPTED_BYTES;
         if (!fits) {
-            throw new IOException("encrypted chunk " + chunk.getFileId() + " has a declared size of " + Long.toUnsignedString(chunk.getSize()) + " bytes; the limit is " + MAX_ENCRYPTED_BYTES);
+            throw new IOException("encrypted chunk " + chunk.getFileId() + " has a declared size of "
+                    + Long.toUnsignedString(chunk.getSize()) + " bytes; the limit is " + MAX_ENCRYPTED_BYTES);
         }
         // Space for both the ciphertext and the plaintext.
         return 2 * chunk.getSize();
@@ -46,7 +48,8 @@ final class ChunkContents {
         boolean handedOver = false;
         try {
             InputStream in = chunk.getCipherKey().isEmpty()
-                    ? store.open(idOf(chunk), offset, length) : decrypted(chunk, offset, length);
+                    ? store.open(idOf(chunk), offset, length)
+                    : decrypted(chunk, offset, length);
             handedOver = true;
             return new ShareReleasingStream(in, share);
         } finally {
@@ -88,19 +91,22 @@ final class ChunkContents {
             byte[] content = ChunkCipher.decrypt(stored, chunk.getCipherKey().toByteArray());
             return chunk.getIsCompressed() ? Compression.inflate(content, maxBytes) : content;
         } catch (IOException corrupt) {
-            throw new IOException("failed to decrypt chunk " + chunk.getFileId() + ": " + corrupt.getMessage(), corrupt);
+            throw new IOException(
+                    "failed to decrypt chunk " + chunk.getFileId() + ": " + corrupt.getMessage(), corrupt);
         }
     }
 
     private byte[] read(FileId id, int maxBytes) throws IOException {
         try (InputStream in = store.open(id, 0, maxBytes + 1L)) {
             byte[] stored = in.readNBytes(maxBytes + 1);
-            if (stored.length > maxBytes) throw new IOException("chunk " + id + " is larger than " + maxBytes + " bytes");
+            if (stored.length > maxBytes)
+                throw new IOException("chunk " + id + " is larger than " + maxBytes + " bytes");
             return stored;
         }
     }
 
     private static FileId idOf(FileChunk chunk) throws IOException {
-        return ChunkIds.of(chunk).orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid chunk id"));
+        return ChunkIds.of(chunk)
+                .orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid chunk id"));
     }
 }

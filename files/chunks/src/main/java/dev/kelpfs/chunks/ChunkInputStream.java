@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ChunkInputStream extends InputStream {
     /** Maximum number of chunks opened ahead. Only small chunks need several; one is enough for large chunks. */
     private static final int MAX_PREFETCHED = 8;
+
     private static final long MAX_PREFETCHED_BYTES = 8 << 20;
 
     private final ChunkContents contents;
@@ -32,6 +33,7 @@ final class ChunkInputStream extends InputStream {
     private long position;
     /** The extent following those in {@code ahead}, if already known. */
     private @Nullable Extent next;
+
     private @Nullable Extent current;
     private InputStream in = InputStream.nullInputStream();
     private boolean closed;
@@ -40,7 +42,12 @@ final class ChunkInputStream extends InputStream {
     private record Opening(Extent extent, CompletableFuture<InputStream> stream) {}
 
     ChunkInputStream(
-            ChunkContents contents, ChunkMemory memory, Executor threads, FileExtents extents, long start, long end,
+            ChunkContents contents,
+            ChunkMemory memory,
+            Executor threads,
+            FileExtents extents,
+            long start,
+            long end,
             ReadsInProgress.ReadHandle reading) {
         this.contents = contents;
         this.memory = memory;
@@ -66,7 +73,8 @@ final class ChunkInputStream extends InputStream {
         if (current == null || position == current.end()) current = openNext();
         long dataStart = current == null ? end : current.start();
         int count = current == null || position < dataStart
-                ? zeros(to, offset, (int) Math.min(length, dataStart - position)) : data(current, to, offset, length);
+                ? zeros(to, offset, (int) Math.min(length, dataStart - position))
+                : data(current, to, offset, length);
         position += count;
         return count;
     }
@@ -88,7 +96,9 @@ final class ChunkInputStream extends InputStream {
     private int data(Extent extent, byte[] to, int offset, int length) throws IOException {
         int count = in.read(to, offset, (int) Math.min(length, extent.end() - position));
         if (count < 0) {
-            throw new IOException("chunk " + extent.chunk().getFileId() + " is truncated: ended after " + (position - extent.chunk().getOffset()) + " of " + extent.chunk().getSize() + " bytes");
+            throw new IOException("chunk " + extent.chunk().getFileId() + " is truncated: ended after "
+                    + (position - extent.chunk().getOffset()) + " of "
+                    + extent.chunk().getSize() + " bytes");
         }
         return count;
     }

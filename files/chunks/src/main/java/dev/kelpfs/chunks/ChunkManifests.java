@@ -48,7 +48,8 @@ public final class ChunkManifests {
      * @throws IOException if a manifest could not be stored; any already stored are deleted
      */
     public static List<FileChunk> groupIntoManifests(
-            List<FileChunk> chunks, ChunkWriter writer, Placement placement, WritePlan.Format format) throws IOException {
+            List<FileChunk> chunks, ChunkWriter writer, Placement placement, WritePlan.Format format)
+            throws IOException {
         List<FileChunk> folded = new ArrayList<>();
         List<FileChunk> plain = new ArrayList<>();
         for (FileChunk chunk : chunks) (chunk.getIsChunkManifest() ? folded : plain).add(chunk);
@@ -58,7 +59,10 @@ public final class ChunkManifests {
         int from = 0;
         try {
             for (; from + CHUNKS_PER_MANIFEST <= plain.size(); from += CHUNKS_PER_MANIFEST) {
-                folded.add(store(plain.subList(from, from + CHUNKS_PER_MANIFEST), writer, WritePlan.of(placement, 0).withFormat(format)));
+                folded.add(store(
+                        plain.subList(from, from + CHUNKS_PER_MANIFEST),
+                        writer,
+                        WritePlan.of(placement, 0).withFormat(format)));
             }
         } catch (IOException notStored) {
             writer.discard(folded.subList(known, folded.size()));
@@ -94,13 +98,16 @@ public final class ChunkManifests {
     /** Returns the chunks listed in one manifest, which may themselves be manifests. */
     public List<FileChunk> load(FileChunk manifest) throws IOException {
         try {
-            return FileChunkManifest.parseFrom(contents.readAll(manifest, MAX_BYTES)).getChunksList();
+            return FileChunkManifest.parseFrom(contents.readAll(manifest, MAX_BYTES))
+                    .getChunksList();
         } catch (InvalidProtocolBufferException corrupt) {
-            throw new IOException("chunk " + manifest.getFileId() + " is not a valid manifest: " + corrupt.getMessage(), corrupt);
+            throw new IOException(
+                    "chunk " + manifest.getFileId() + " is not a valid manifest: " + corrupt.getMessage(), corrupt);
         }
     }
 
-    private void resolve(List<FileChunk> chunks, long from, long to, List<FileChunk> resolved, int depth) throws IOException {
+    private void resolve(List<FileChunk> chunks, long from, long to, List<FileChunk> resolved, int depth)
+            throws IOException {
         for (FileChunk chunk : chunks) {
             if (!chunk.getIsChunkManifest()) resolved.add(chunk);
             else if (chunk.getOffset() < to && VisibleChunks.endOf(chunk) > from) {
@@ -122,7 +129,8 @@ public final class ChunkManifests {
         List<FileChunk> chunks = load(manifest);
         synchronized (recent) {
             recent.put(id.get(), chunks);
-            if (recent.size() > MAX_CACHED_MANIFESTS) recent.remove(recent.keySet().iterator().next());
+            if (recent.size() > MAX_CACHED_MANIFESTS)
+                recent.remove(recent.keySet().iterator().next());
         }
         return chunks;
     }
@@ -135,7 +143,9 @@ public final class ChunkManifests {
     }
 
     private static FileChunk checkDepth(FileChunk manifest, int depth) throws IOException {
-        if (depth == MAX_DEPTH) throw new IOException("manifest chunk " + manifest.getFileId() + " is nested more than " + MAX_DEPTH + " levels deep");
+        if (depth == MAX_DEPTH)
+            throw new IOException(
+                    "manifest chunk " + manifest.getFileId() + " is nested more than " + MAX_DEPTH + " levels deep");
         return manifest;
     }
 
@@ -152,15 +162,23 @@ public final class ChunkManifests {
         }
         long end = EntryContent.extent(chunks);
         WritePlan.Format format = plan.format();
-        boolean isEncrypted = format.encrypted() || chunks.stream().anyMatch(chunk -> !chunk.getCipherKey().isEmpty());
-        WritePlan manifestPlan = plan.withFormat(new WritePlan.Format(format.chunkBytes(), format.mime(), isEncrypted, format.synced()));
+        boolean isEncrypted = format.encrypted()
+                || chunks.stream().anyMatch(chunk -> !chunk.getCipherKey().isEmpty());
+        WritePlan manifestPlan =
+                plan.withFormat(new WritePlan.Format(format.chunkBytes(), format.mime(), isEncrypted, format.synced()));
         return writer.store(manifest.build().toByteArray(), Optional.of(new byte[0]), 0, manifestPlan).toBuilder()
-                .setIsChunkManifest(true).setOffset(start).setSize(end - start).build();
+                .setIsChunkManifest(true)
+                .setOffset(start)
+                .setSize(end - start)
+                .build();
     }
 
     private static FileChunk withStructuredId(FileChunk chunk) {
         return ChunkIds.of(chunk)
-                .map(id -> chunk.toBuilder().clearFileId().setFid(ChunkIds.toWire(id)).build())
+                .map(id -> chunk.toBuilder()
+                        .clearFileId()
+                        .setFid(ChunkIds.toWire(id))
+                        .build())
                 .orElse(chunk);
     }
 }

@@ -125,7 +125,8 @@ final class ChunkUpload {
     private List<FileChunk> stored() {
         List<FileChunk> stored = new ArrayList<>();
         for (CompletableFuture<FileChunk> chunk : chunks) {
-            chunk.handle((done, failure) -> failure == null ? stored.add(done) : null).join();
+            chunk.handle((done, failure) -> failure == null ? stored.add(done) : null)
+                    .join();
         }
         return stored;
     }

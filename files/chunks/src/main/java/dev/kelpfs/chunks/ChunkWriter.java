@@ -54,9 +54,11 @@ public final class ChunkWriter {
         if (limit == 0 || plan.expectedBytes() >= limit) return new ChunkUpload(this, memory, threads, plan).run(in);
         byte[] prefix = in.readNBytes(limit);
         if (prefix.length < limit) {
-            return new WrittenContent(List.of(), ByteString.copyFrom(prefix), prefix.length, ByteString.copyFrom(Md5.of(prefix)));
+            return new WrittenContent(
+                    List.of(), ByteString.copyFrom(prefix), prefix.length, ByteString.copyFrom(Md5.of(prefix)));
         }
-        return new ChunkUpload(this, memory, threads, plan).run(new SequenceInputStream(new ByteArrayInputStream(prefix), in));
+        return new ChunkUpload(this, memory, threads, plan)
+                .run(new SequenceInputStream(new ByteArrayInputStream(prefix), in));
     }
 
     /**
@@ -75,7 +77,10 @@ public final class ChunkWriter {
         Optional<byte[]> compressed = Compression.compress(content, format.mime());
         if (compressed.isPresent()) stored = compressed.get();
         FileChunk.Builder chunk = FileChunk.newBuilder()
-                .setOffset(offset).setSize(content.length).setModifiedTsNs(plan.modifiedTsNs()).setIsCompressed(compressed.isPresent());
+                .setOffset(offset)
+                .setSize(content.length)
+                .setModifiedTsNs(plan.modifiedTsNs())
+                .setIsCompressed(compressed.isPresent());
         if (format.encrypted()) {
             byte[] key = ChunkCipher.newKey(random);
             stored = ChunkCipher.encrypt(stored, key, random);
@@ -98,7 +103,8 @@ public final class ChunkWriter {
 
     /** Deletes the data of chunks that no entry references. */
     public void discard(Collection<FileChunk> chunks) {
-        List<FileId> ids = chunks.stream().flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
+        List<FileId> ids =
+                chunks.stream().flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
         if (!ids.isEmpty()) store.discard(ids);
     }
 }

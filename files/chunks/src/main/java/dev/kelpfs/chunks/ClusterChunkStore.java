@@ -35,7 +35,7 @@ public final class ClusterChunkStore implements ChunkStore {
 
     @Override
     public FileId put(StoredForm chunk, Placement placement) throws IOException {
-        return put(chunk, placement, id -> { });
+        return put(chunk, placement, id -> {});
     }
 
     /**

@@ -22,20 +22,24 @@ import java.util.zip.GZIPOutputStream;
 final class Compression {
     /** Below this size, compression saves less than a disk page and takes as long as storing the chunk. */
     private static final int MIN_BYTES = 2 << 10;
+
     private static final int MIN_BYTES_TO_SAMPLE = 16 << 10;
     private static final int SAMPLE_BYTES = 4 << 10;
     private static final int TEXT_BYTES = 512;
     private static final int BUFFER_BYTES = 8 << 10;
     /** PDF files look like text but are already compressed. */
     private static final String PDF = "%PDF-";
+
     private static final String OCTET_STREAM = "application/octet-stream";
 
     private Compression() {}
 
     /** Returns the compressed data, or empty if the type is not compressible or the data shrinks by less than 10%. */
     static Optional<byte[]> compress(byte[] content, String mime) {
-        if (content.length < MIN_BYTES || !shouldCompress(content, mime.toLowerCase(Locale.ROOT))) return Optional.empty();
-        return Optional.of(gzip(content, content.length)).filter(compressed -> isSmaller(compressed.length, content.length));
+        if (content.length < MIN_BYTES || !shouldCompress(content, mime.toLowerCase(Locale.ROOT)))
+            return Optional.empty();
+        return Optional.of(gzip(content, content.length))
+                .filter(compressed -> isSmaller(compressed.length, content.length));
     }
 
     /**
@@ -46,7 +50,8 @@ final class Compression {
     static byte[] inflate(byte[] compressed, long maxBytes) throws IOException {
         try (InputStream uncompressed = new GZIPInputStream(new ByteArrayInputStream(compressed), BUFFER_BYTES)) {
             byte[] content = uncompressed.readNBytes((int) Math.min(maxBytes, Integer.MAX_VALUE - 8));
-            if (uncompressed.read() >= 0) throw new IOException("gzip data inflates to more than " + maxBytes + " bytes");
+            if (uncompressed.read() >= 0)
+                throw new IOException("gzip data inflates to more than " + maxBytes + " bytes");
             return content;
         }
     }
@@ -62,7 +67,8 @@ final class Compression {
         int semicolon = mime.indexOf(';');
         String type = (semicolon < 0 ? mime : mime.substring(0, semicolon)).strip();
         return type.startsWith("text/")
-                || (type.startsWith("application/") && (type.endsWith("xml") || type.endsWith("script") || type.endsWith("json")))
+                || (type.startsWith("application/")
+                        && (type.endsWith("xml") || type.endsWith("script") || type.endsWith("json")))
                 || type.equals("image/svg+xml")
                 || (type.startsWith("audio/") && type.contains("wav"));
     }

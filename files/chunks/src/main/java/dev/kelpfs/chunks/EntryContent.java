@@ -27,13 +27,16 @@ public final class EntryContent {
     public static long size(Entry entry) {
         long size = Math.max(entry.getAttributes().getFileSize(), extent(entry.getChunksList()));
         boolean remoteIsNewer = entry.hasRemoteEntry()
-                && entry.getRemoteEntry().getRemoteMtime() > entry.getAttributes().getMtime();
+                && entry.getRemoteEntry().getRemoteMtime()
+                        > entry.getAttributes().getMtime();
         return remoteIsNewer ? Math.max(size, entry.getRemoteEntry().getRemoteSize()) : size;
     }
 
     /** Returns whether the content exists only in remote storage, and so must be fetched before a partial update. */
     public static boolean isRemoteOnly(Entry entry) {
-        return entry.getChunksCount() == 0 && entry.getContent().isEmpty() && entry.getRemoteEntry().getRemoteSize() > 0;
+        return entry.getChunksCount() == 0
+                && entry.getContent().isEmpty()
+                && entry.getRemoteEntry().getRemoteSize() > 0;
     }
 
     /** Returns whether the content was encrypted by an S3 gateway, in which case only gateways can read it. */
@@ -58,13 +61,20 @@ public final class EntryContent {
         if (!md5.isEmpty()) return Optional.of(HexFormat.of().formatHex(md5.toByteArray()));
         if (chunks.size() == 1) {
             byte[] digest = digest(chunks.get(0));
-            return digest.length == 0 ? Optional.empty() : Optional.of(HexFormat.of().formatHex(digest));
+            return digest.length == 0
+                    ? Optional.empty()
+                    : Optional.of(HexFormat.of().formatHex(digest));
         }
         var combined = Md5.start();
         for (FileChunk chunk : chunks) {
             byte[] digest = digest(chunk);
             // Encrypted chunks have no digest. Hash their ids instead, or different content would get the same ETag.
-            combined.update(digest.length > 0 ? digest : ChunkIds.of(chunk).map(id -> id.toString().getBytes(US_ASCII)).orElse(digest));
+            combined.update(
+                    digest.length > 0
+                            ? digest
+                            : ChunkIds.of(chunk)
+                                    .map(id -> id.toString().getBytes(US_ASCII))
+                                    .orElse(digest));
         }
         return Optional.of(HexFormat.of().formatHex(combined.digest()) + "-" + chunks.size());
     }

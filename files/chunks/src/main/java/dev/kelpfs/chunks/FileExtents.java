@@ -28,7 +28,8 @@ final class FileExtents {
     }
 
     /** Returns the next extent, or null if only a hole remains. */
-    @Nullable Extent next() throws IOException {
+    @Nullable
+    Extent next() throws IOException {
         while (known.isEmpty() && position < end) {
             long stop = nextBoundary();
             known.addAll(VisibleChunks.between(manifests.resolve(chunks, position, stop), position, stop));

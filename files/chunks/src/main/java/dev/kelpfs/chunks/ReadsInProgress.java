@@ -25,7 +25,8 @@ public final class ReadsInProgress {
      * @param chunks the entry's chunks; a manifest covers the chunks it lists
      */
     public ReadHandle begin(List<FileChunk> chunks) {
-        List<FileId> ids = chunks.stream().flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
+        List<FileId> ids =
+                chunks.stream().flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
         ids.forEach(id -> reads.merge(id, 1, Integer::sum));
         AtomicBoolean ended = new AtomicBoolean();
         return () -> {
@@ -36,6 +37,9 @@ public final class ReadsInProgress {
 
     /** Returns whether any of the given chunks is being read. */
     public boolean isReadingAny(List<FileChunk> chunks) {
-        return !reads.isEmpty() && chunks.stream().anyMatch(chunk -> ChunkIds.of(chunk).filter(reads::containsKey).isPresent());
+        return !reads.isEmpty()
+                && chunks.stream()
+                        .anyMatch(chunk ->
+                                ChunkIds.of(chunk).filter(reads::containsKey).isPresent());
     }
 }

@@ -41,9 +41,10 @@ public final class VisibleChunks {
 
     /** A chunk and its index in the list. */
     private record Candidate(FileChunk chunk, int index) {
-        private static final Comparator<Candidate> NEWEST_FIRST = Comparator
-                .comparingLong((Candidate candidate) -> candidate.chunk.getModifiedTsNs())
-                .thenComparingInt(Candidate::index).reversed();
+        private static final Comparator<Candidate> NEWEST_FIRST = Comparator.comparingLong(
+                        (Candidate candidate) -> candidate.chunk.getModifiedTsNs())
+                .thenComparingInt(Candidate::index)
+                .reversed();
 
         long start() {
             return Math.max(0, chunk.getOffset());
@@ -80,7 +81,9 @@ public final class VisibleChunks {
     public static List<FileChunk> hidden(List<FileChunk> chunks) {
         Set<FileChunk> visible = Collections.newSetFromMap(new IdentityHashMap<>());
         of(chunks).forEach(extent -> visible.add(extent.chunk));
-        return chunks.stream().filter(chunk -> !chunk.getIsChunkManifest() && !visible.contains(chunk)).toList();
+        return chunks.stream()
+                .filter(chunk -> !chunk.getIsChunkManifest() && !visible.contains(chunk))
+                .toList();
     }
 
     /** Returns the exclusive end offset of a chunk in its file, saturating on overflow. */

@@ -29,7 +29,8 @@ public record WritePlan(
         public static final Format DEFAULT = new Format(4 << 20, "", false, false);
 
         public Format {
-            if (chunkBytes < 1) throw new IllegalArgumentException("chunk size must be at least 1 byte, got " + chunkBytes);
+            if (chunkBytes < 1)
+                throw new IllegalArgumentException("chunk size must be at least 1 byte, got " + chunkBytes);
         }
     }
 

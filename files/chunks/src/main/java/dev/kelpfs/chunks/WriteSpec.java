@@ -20,8 +20,15 @@ import java.util.Optional;
  * @param inlining whether the content may be stored in the entry
  */
 public record WriteSpec(
-        String mime, long expectedBytes, long offset, long modifiedNanos, Place place, Optional<Ttl> ttl, Optional<Boolean> synced,
-        int chunkBytes, Inlining inlining) {
+        String mime,
+        long expectedBytes,
+        long offset,
+        long modifiedNanos,
+        Place place,
+        Optional<Ttl> ttl,
+        Optional<Boolean> synced,
+        int chunkBytes,
+        Inlining inlining) {
     /** Media type for data that must never be compressed, because it may be read in ranges or is encrypted. */
     public static final String NOT_COMPRESSED = "application/x-uncompressed";
     /** Maximum size of inline content, limited because entries are always read and written whole. */
@@ -32,14 +39,19 @@ public record WriteSpec(
      *
      * @param dataNode the volume server, as {@code host:port}
      */
-    public record Place(String collection, String replication, String diskType, String dataCenter, String rack, String dataNode) {
+    public record Place(
+            String collection, String replication, String diskType, String dataCenter, String rack, String dataNode) {
         public static final Place ANY = new Place("", "", "", "", "", "");
 
         /** Converts a placement. */
         public static Place of(Placement placement) {
             return new Place(
-                    placement.collection().text(), placement.replication(), placement.diskType().tag(), placement.dataCenter(),
-                    placement.rack(), placement.node());
+                    placement.collection().text(),
+                    placement.replication(),
+                    placement.diskType().tag(),
+                    placement.dataCenter(),
+                    placement.rack(),
+                    placement.node());
         }
     }
 
@@ -77,7 +89,8 @@ public record WriteSpec(
     }
 
     public WriteSpec withTtl(Ttl time) {
-        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, place, Optional.of(time), synced, chunkBytes, inlining);
+        return new WriteSpec(
+                mime, expectedBytes, offset, modifiedNanos, place, Optional.of(time), synced, chunkBytes, inlining);
     }
 
     public WriteSpec withSync(Optional<Boolean> wanted) {

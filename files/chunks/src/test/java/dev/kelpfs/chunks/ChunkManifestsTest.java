@@ -37,12 +37,15 @@ class ChunkManifestsTest {
         assertThat(manifest.getSize()).isEqualTo(10_000);
         assertThat(manifest.getModifiedTsNs()).isZero();
         assertThat(manifest.getETag()).isEmpty();
-        assertThat(ChunkManifests.groupIntoManifests(grouped, writer, Placement.DEFAULT, Format.DEFAULT)).isEqualTo(grouped);
+        assertThat(ChunkManifests.groupIntoManifests(grouped, writer, Placement.DEFAULT, Format.DEFAULT))
+                .isEqualTo(grouped);
 
         List<FileChunk> visited = new ArrayList<>();
         manifests.visit(grouped, visited::add);
         assertThat(visited).hasSize(10_004).contains(manifest);
-        assertThat(manifests.resolve(grouped, 10_000, 10_001)).as("a range that no manifest covers").hasSize(3);
+        assertThat(manifests.resolve(grouped, 10_000, 10_001))
+                .as("a range that no manifest covers")
+                .hasSize(3);
         assertThat(manifests.resolve(grouped, 0, 1)).hasSize(10_003);
     }
 
@@ -50,11 +53,13 @@ class ChunkManifestsTest {
     void filesAreReadThroughManifests() throws IOException {
         FileChunk data = write(WritePlan.of(Placement.DEFAULT, 5), 1, 2, 3, 4);
         List<FileChunk> chunks = new ArrayList<>();
-        for (int i = 0; i < 20_000; i++) chunks.add(data.toBuilder().setOffset(4L * i).build());
+        for (int i = 0; i < 20_000; i++)
+            chunks.add(data.toBuilder().setOffset(4L * i).build());
         FileChunk newer = write(WritePlan.of(Placement.DEFAULT, 6).at(39_999), 9);
         Format encrypted = new Format(4 << 20, "", true, false);
 
-        List<FileChunk> grouped = new ArrayList<>(ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, encrypted));
+        List<FileChunk> grouped =
+                new ArrayList<>(ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, encrypted));
         grouped.add(newer);
 
         assertThat(grouped).hasSize(3);
@@ -68,7 +73,8 @@ class ChunkManifestsTest {
     void rangeReadsFetchManifestOnce() throws IOException {
         FileChunk data = write(WritePlan.of(Placement.DEFAULT, 5), 1, 2, 3, 4);
         List<FileChunk> chunks = new ArrayList<>();
-        for (int i = 0; i < 10_000; i++) chunks.add(data.toBuilder().setOffset(4L * i).build());
+        for (int i = 0; i < 10_000; i++)
+            chunks.add(data.toBuilder().setOffset(4L * i).build());
         List<FileChunk> grouped = ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, Format.DEFAULT);
         ChunkReader reader = new ChunkReader(store, memory, Runnable::run);
 
@@ -83,13 +89,18 @@ class ChunkManifestsTest {
     @Test
     void neverStoresChunkKeysInPlaintext() throws IOException {
         List<FileChunk> chunks = chunks(10_000);
-        chunks.set(5, chunks.get(5).toBuilder().setCipherKey(ByteString.copyFromUtf8("key")).build());
+        chunks.set(
+                5,
+                chunks.get(5).toBuilder()
+                        .setCipherKey(ByteString.copyFromUtf8("key"))
+                        .build());
 
         List<FileChunk> grouped = ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, Format.DEFAULT);
 
         assertThat(grouped).hasSize(1);
         assertThat(grouped.get(0).getCipherKey().isEmpty()).isFalse();
-        assertThat(manifests.load(grouped.get(0)).get(5).getCipherKey().toStringUtf8()).isEqualTo("key");
+        assertThat(manifests.load(grouped.get(0)).get(5).getCipherKey().toStringUtf8())
+                .isEqualTo("key");
     }
 
     @Test
@@ -97,23 +108,28 @@ class ChunkManifestsTest {
         List<FileChunk> chunks = chunks(10_000);
         chunks.set(5, chunks.get(5).toBuilder().setSseType(SSEType.SSE_S3).build());
 
-        assertThat(ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, Format.DEFAULT)).isEqualTo(chunks);
+        assertThat(ChunkManifests.groupIntoManifests(chunks, writer, Placement.DEFAULT, Format.DEFAULT))
+                .isEqualTo(chunks);
     }
 
     @Test
     void failedManifestWriteDiscardsOtherManifests() {
         store.failingWrite = 2;
 
-        assertThatThrownBy(() -> ChunkManifests.groupIntoManifests(chunks(20_000), writer, Placement.DEFAULT, Format.DEFAULT))
+        assertThatThrownBy(() ->
+                        ChunkManifests.groupIntoManifests(chunks(20_000), writer, Placement.DEFAULT, Format.DEFAULT))
                 .isInstanceOf(IOException.class);
         assertThat(store.chunks).isEmpty();
     }
 
     @Test
     void reportsCorruptManifest() throws IOException {
-        FileChunk data = write(WritePlan.of(Placement.DEFAULT, 5), 1, 2, 3).toBuilder().setIsChunkManifest(true).build();
+        FileChunk data = write(WritePlan.of(Placement.DEFAULT, 5), 1, 2, 3).toBuilder()
+                .setIsChunkManifest(true)
+                .build();
 
-        assertThatThrownBy(() -> manifests.resolve(List.of(data), 0, 1)).hasMessageContaining("is not a valid manifest");
+        assertThatThrownBy(() -> manifests.resolve(List.of(data), 0, 1))
+                .hasMessageContaining("is not a valid manifest");
     }
 
     private FileChunk write(WritePlan plan, int... content) throws IOException {
@@ -125,8 +141,12 @@ class ChunkManifestsTest {
     private static List<FileChunk> chunks(int count) {
         List<FileChunk> chunks = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            chunks.add(FileChunk.newBuilder().setFileId("3," + Integer.toHexString(0x1000 + i) + "00000001")
-                    .setOffset(i).setSize(1).setModifiedTsNs(i + 1).build());
+            chunks.add(FileChunk.newBuilder()
+                    .setFileId("3," + Integer.toHexString(0x1000 + i) + "00000001")
+                    .setOffset(i)
+                    .setSize(1)
+                    .setModifiedTsNs(i + 1)
+                    .build());
         }
         return chunks;
     }

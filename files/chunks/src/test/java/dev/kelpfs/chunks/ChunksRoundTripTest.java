@@ -50,9 +50,12 @@ class ChunksRoundTripTest {
         assertThat(written.md5().toByteArray()).isEqualTo(Md5.of(content));
         assertThat(written.chunks()).extracting(FileChunk::getOffset).containsExactly(7L, 7L + CHUNK, 7L + 2 * CHUNK);
         assertThat(written.chunks()).extracting(FileChunk::getSize).containsExactly((long) CHUNK, (long) CHUNK, 5L);
-        assertThat(written.chunks()).allMatch(chunk -> chunk.getModifiedTsNs() == 99 && chunk.getCipherKey().isEmpty());
-        assertThat(written.chunks().get(2).getETag()).isEqualTo(Base64.getEncoder()
-                .encodeToString(Md5.of(Arrays.copyOfRange(content, 2 * CHUNK, content.length))));
+        assertThat(written.chunks())
+                .allMatch(chunk ->
+                        chunk.getModifiedTsNs() == 99 && chunk.getCipherKey().isEmpty());
+        assertThat(written.chunks().get(2).getETag())
+                .isEqualTo(Base64.getEncoder()
+                        .encodeToString(Md5.of(Arrays.copyOfRange(content, 2 * CHUNK, content.length))));
         assertThat(store.chunks.values()).hasSize(3).allMatch(ChunkStore.StoredForm::synced);
         assertThat(read(written.chunks(), 7, content.length)).isEqualTo(content);
     }
@@ -69,11 +72,18 @@ class ChunksRoundTripTest {
     @Test
     void textIsCompressedAndOtherDataIsNot() throws IOException {
         byte[] text = "all work and no play\n".repeat(500).getBytes(StandardCharsets.UTF_8);
-        assertThat(write(text, 0, format("", false)).chunks().get(0).getIsCompressed()).isTrue();
-        assertThat(write(text, 0, format("image/png", false)).chunks().get(0).getIsCompressed()).isFalse();
-        assertThat(write(new Seed(2).bytes(20_000), 0, format("text/plain", false)).chunks().get(0).getIsCompressed()).isFalse();
+        assertThat(write(text, 0, format("", false)).chunks().get(0).getIsCompressed())
+                .isTrue();
+        assertThat(write(text, 0, format("image/png", false)).chunks().get(0).getIsCompressed())
+                .isFalse();
+        assertThat(write(new Seed(2).bytes(20_000), 0, format("text/plain", false))
+                        .chunks()
+                        .get(0)
+                        .getIsCompressed())
+                .isFalse();
         Format unknown = new Format(20_000, "application/octet-stream", false, false);
-        assertThat(write(new byte[20_000], 0, unknown).chunks().get(0).getIsCompressed()).isTrue();
+        assertThat(write(new byte[20_000], 0, unknown).chunks().get(0).getIsCompressed())
+                .isTrue();
     }
 
     @Test
@@ -91,7 +101,9 @@ class ChunksRoundTripTest {
         assertThat(read(List.of(chunk), 2, 6)).isEqualTo("secret".getBytes(StandardCharsets.UTF_8));
 
         stored.bytes()[20] ^= 1;
-        assertThatThrownBy(() -> read(List.of(chunk), 2, 6)).isInstanceOf(IOException.class).hasMessageContaining("was modified");
+        assertThatThrownBy(() -> read(List.of(chunk), 2, 6))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("was modified");
         assertThat(store.open).hasValue(0);
     }
 
@@ -106,9 +118,13 @@ class ChunksRoundTripTest {
                 byte[] content = seed.derive(i).bytes(random.nextInt(file.length - offset + 1));
                 if (random.nextBoolean()) Arrays.fill(content, (byte) i);
                 Format format = new Format(1 + random.nextInt(2 * CHUNK), "", random.nextInt(3) == 0, false);
-                WritePlan plan = WritePlan.of(Placement.DEFAULT, i).at(offset).withFormat(format)
+                WritePlan plan = WritePlan.of(Placement.DEFAULT, i)
+                        .at(offset)
+                        .withFormat(format)
                         .expecting(random.nextBoolean() ? -1 : content.length);
-                chunks.addAll(random.nextInt(chunks.size() + 1), writer.write(new ByteArrayInputStream(content), plan).chunks());
+                chunks.addAll(
+                        random.nextInt(chunks.size() + 1),
+                        writer.write(new ByteArrayInputStream(content), plan).chunks());
                 System.arraycopy(content, 0, file, offset, content.length);
             }
             for (int i = 0; i < 5; i++) {
@@ -124,7 +140,8 @@ class ChunksRoundTripTest {
     void failedUploadDiscardsChunks() {
         store.failingWrite = 3;
         assertThatThrownBy(() -> write(new Seed(1).bytes(6 * CHUNK), 0, format("", false)))
-                .isInstanceOf(IOException.class).hasMessage("injected failure of write 3");
+                .isInstanceOf(IOException.class)
+                .hasMessage("injected failure of write 3");
         assertThat(store.chunks).isEmpty();
 
         InputStream broken = new InputStream() {
@@ -134,10 +151,14 @@ class ChunksRoundTripTest {
             }
         };
         InputStream truncated = new SequenceInputStream(new ByteArrayInputStream(new byte[4 * CHUNK]), broken);
-        assertThatThrownBy(() -> writer.write(truncated, WritePlan.of(Placement.DEFAULT, 1).withFormat(format("", false))))
-                .isInstanceOf(IOException.class).hasMessage("client disconnected");
+        assertThatThrownBy(() -> writer.write(
+                        truncated, WritePlan.of(Placement.DEFAULT, 1).withFormat(format("", false))))
+                .isInstanceOf(IOException.class)
+                .hasMessage("client disconnected");
         assertThat(store.chunks).isEmpty();
-        assertThat(memory.emptyShare().tryGrow(1 << 20)).as("all memory is released").isTrue();
+        assertThat(memory.emptyShare().tryGrow(1 << 20))
+                .as("all memory is released")
+                .isTrue();
     }
 
     @Test
@@ -154,10 +175,12 @@ class ChunksRoundTripTest {
 
     @Test
     void missingOrTruncatedChunkFailsRead() throws IOException {
-        FileChunk chunk = write(new Seed(1).bytes(100), 0, Format.DEFAULT).chunks().get(0);
+        FileChunk chunk =
+                write(new Seed(1).bytes(100), 0, Format.DEFAULT).chunks().get(0);
         FileChunk longer = chunk.toBuilder().setSize(101).build();
 
-        assertThatThrownBy(() -> read(List.of(longer), 0, 101)).hasMessageContaining("is truncated: ended after 100 of 101 bytes");
+        assertThatThrownBy(() -> read(List.of(longer), 0, 101))
+                .hasMessageContaining("is truncated: ended after 100 of 101 bytes");
         store.chunks.clear();
         assertThatThrownBy(() -> read(List.of(chunk), 0, 100)).hasMessageContaining("no chunk");
         assertThat(read(List.of(), 3, 4)).as("a hole").isEqualTo(new byte[4]);
@@ -168,7 +191,9 @@ class ChunksRoundTripTest {
     }
 
     private WrittenContent write(byte[] content, long offset, Format format) throws IOException {
-        return writer.write(new ByteArrayInputStream(content), WritePlan.of(Placement.DEFAULT, 99).at(offset).withFormat(format));
+        return writer.write(
+                new ByteArrayInputStream(content),
+                WritePlan.of(Placement.DEFAULT, 99).at(offset).withFormat(format));
     }
 
     private byte[] read(List<FileChunk> chunks, long offset, long length) throws IOException {

@@ -13,12 +13,16 @@ import org.junit.jupiter.api.Test;
 class EntryContentTest {
     /** Base64-encoded MD5 digests of "one" and "two". */
     private static final String ONE = "+XxdKZQb+xsv2rCHSQargg==";
+
     private static final String TWO = "uKn3Fdu2T9XFbneDxoIKYQ==";
 
     @Test
     void sizeCoversLastChunk() {
-        Entry entry = Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setFileSize(2))
-                .addChunks(FileChunk.newBuilder().setOffset(4).setSize(3)).addChunks(FileChunk.newBuilder().setSize(1)).build();
+        Entry entry = Entry.newBuilder()
+                .setAttributes(FuseAttributes.newBuilder().setFileSize(2))
+                .addChunks(FileChunk.newBuilder().setOffset(4).setSize(3))
+                .addChunks(FileChunk.newBuilder().setSize(1))
+                .build();
 
         assertThat(EntryContent.size(entry)).isEqualTo(7);
         assertThat(EntryContent.size(Entry.getDefaultInstance())).isZero();
@@ -26,43 +30,62 @@ class EntryContentTest {
 
     @Test
     void usesSizeOfNewerRemoteObject() {
-        Entry.Builder entry = Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setMtime(5).setFileSize(2));
+        Entry.Builder entry = Entry.newBuilder()
+                .setAttributes(FuseAttributes.newBuilder().setMtime(5).setFileSize(2));
 
-        assertThat(EntryContent.size(entry.setRemoteEntry(RemoteEntry.newBuilder().setRemoteMtime(6).setRemoteSize(9)).build()))
+        assertThat(EntryContent.size(entry.setRemoteEntry(
+                                RemoteEntry.newBuilder().setRemoteMtime(6).setRemoteSize(9))
+                        .build()))
                 .isEqualTo(9);
-        assertThat(EntryContent.size(entry.setRemoteEntry(RemoteEntry.newBuilder().setRemoteMtime(5).setRemoteSize(9)).build()))
+        assertThat(EntryContent.size(entry.setRemoteEntry(
+                                RemoteEntry.newBuilder().setRemoteMtime(5).setRemoteSize(9))
+                        .build()))
                 .isEqualTo(2);
     }
 
     @Test
     void etagUsesBestAvailableSource() {
         FileChunk one = FileChunk.newBuilder().setSize(3).setETag(ONE).build();
-        FileChunk two = FileChunk.newBuilder().setOffset(3).setSize(3).setETag(TWO).build();
+        FileChunk two =
+                FileChunk.newBuilder().setOffset(3).setSize(3).setETag(TWO).build();
         Entry.Builder entry = Entry.newBuilder();
 
         assertThat(EntryContent.etag(entry.build())).contains("d41d8cd98f00b204e9800998ecf8427e-0");
         assertThat(EntryContent.etag(entry.addChunks(one).build())).contains("f97c5d29941bfb1b2fdab0874906ab82");
         assertThat(EntryContent.etag(entry.addChunks(two).build())).contains("1397b7ee3222e3980d0d20f23a871b02-2");
-        FuseAttributes whole = FuseAttributes.newBuilder().setMd5(ByteString.copyFrom(new byte[] {1, (byte) 0xab})).build();
+        FuseAttributes whole = FuseAttributes.newBuilder()
+                .setMd5(ByteString.copyFrom(new byte[] {1, (byte) 0xab}))
+                .build();
         assertThat(EntryContent.etag(entry.setAttributes(whole).build())).contains("01ab");
-        RemoteEntry remote = RemoteEntry.newBuilder().setRemoteSize(1).setRemoteETag("far").build();
-        assertThat(EntryContent.etag(entry.clearChunks().setRemoteEntry(remote).build())).contains("far");
+        RemoteEntry remote =
+                RemoteEntry.newBuilder().setRemoteSize(1).setRemoteETag("far").build();
+        assertThat(EntryContent.etag(entry.clearChunks().setRemoteEntry(remote).build()))
+                .contains("far");
     }
 
     @Test
     void singleChunkWithoutDigestHasNoEtag() {
-        Entry.Builder entry = Entry.newBuilder().addChunks(FileChunk.newBuilder().setSize(3));
+        Entry.Builder entry =
+                Entry.newBuilder().addChunks(FileChunk.newBuilder().setSize(3));
         assertThat(EntryContent.etag(entry.build())).isEmpty();
-        assertThat(EntryContent.etag(entry.setChunks(0, FileChunk.newBuilder().setSize(3).setETag("\"not base64\"")).build())).isEmpty();
-        assertThat(EntryContent.etag(entry.addChunks(FileChunk.newBuilder()).build())).contains("d41d8cd98f00b204e9800998ecf8427e-2");
+        assertThat(EntryContent.etag(
+                        entry.setChunks(0, FileChunk.newBuilder().setSize(3).setETag("\"not base64\""))
+                                .build()))
+                .isEmpty();
+        assertThat(EntryContent.etag(entry.addChunks(FileChunk.newBuilder()).build()))
+                .contains("d41d8cd98f00b204e9800998ecf8427e-2");
     }
 
     @Test
     void encryptedFilesHaveDistinctEtags() {
         Entry.Builder entry = Entry.newBuilder()
-                .addChunks(FileChunk.newBuilder().setFileId("3,01637037d6")).addChunks(FileChunk.newBuilder().setFileId("4,02637037d6"));
+                .addChunks(FileChunk.newBuilder().setFileId("3,01637037d6"))
+                .addChunks(FileChunk.newBuilder().setFileId("4,02637037d6"));
         String first = EntryContent.etag(entry.build()).orElseThrow();
-        String second = EntryContent.etag(entry.setChunks(1, FileChunk.newBuilder().setFileId("4,03637037d6")).build()).orElseThrow();
+        String second = EntryContent.etag(
+                        entry.setChunks(1, FileChunk.newBuilder().setFileId("4,03637037d6"))
+                                .build())
+                .orElseThrow();
         assertThat(second).isNotEqualTo(first).endsWith("-2");
     }
 }

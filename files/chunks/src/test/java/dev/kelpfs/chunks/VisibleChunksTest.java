@@ -29,7 +29,8 @@ class VisibleChunksTest {
 
             assertThat(owners(chunks, VisibleChunks.of(chunks), 0, FILE_BYTES)).isEqualTo(expected);
             int[] part = Arrays.copyOfRange(expected, from, to);
-            assertThat(owners(chunks, VisibleChunks.between(chunks, from, to), from, to)).isEqualTo(part);
+            assertThat(owners(chunks, VisibleChunks.between(chunks, from, to), from, to))
+                    .isEqualTo(part);
             Set<Integer> visible = new HashSet<>(Arrays.stream(expected).boxed().toList());
             List<FileChunk> hidden = new ArrayList<>();
             for (int i = 0; i < chunks.size(); i++) if (!visible.contains(i)) hidden.add(chunks.get(i));
@@ -42,8 +43,10 @@ class VisibleChunksTest {
         FileChunk first = chunk(0, 4, 5, "1,01000000aa");
         FileChunk second = chunk(2, 4, 5, "1,02000000aa");
 
-        assertThat(VisibleChunks.of(List.of(first, second))).containsExactly(new Extent(first, 0, 2), new Extent(second, 2, 6));
-        assertThat(VisibleChunks.of(List.of(second, first))).containsExactly(new Extent(first, 0, 4), new Extent(second, 4, 6));
+        assertThat(VisibleChunks.of(List.of(first, second)))
+                .containsExactly(new Extent(first, 0, 2), new Extent(second, 2, 6));
+        assertThat(VisibleChunks.of(List.of(second, first)))
+                .containsExactly(new Extent(first, 0, 4), new Extent(second, 4, 6));
     }
 
     @Test
@@ -51,20 +54,28 @@ class VisibleChunksTest {
         FileChunk huge = chunk(10, -1, 1, "1,01000000aa");
         FileChunk last = chunk(Long.MAX_VALUE - 5, 100, 2, "1,02000000aa");
 
-        assertThat(VisibleChunks.of(List.of(huge, last))).containsExactly(
-                new Extent(huge, 10, Long.MAX_VALUE - 5), new Extent(last, Long.MAX_VALUE - 5, Long.MAX_VALUE));
+        assertThat(VisibleChunks.of(List.of(huge, last)))
+                .containsExactly(
+                        new Extent(huge, 10, Long.MAX_VALUE - 5), new Extent(last, Long.MAX_VALUE - 5, Long.MAX_VALUE));
     }
 
     @Test
     void manifestsAreNeitherVisibleNorHidden() {
-        FileChunk manifest = chunk(0, 4, 0, "1,01000000aa").toBuilder().setIsChunkManifest(true).build();
+        FileChunk manifest = chunk(0, 4, 0, "1,01000000aa").toBuilder()
+                .setIsChunkManifest(true)
+                .build();
 
         assertThat(VisibleChunks.of(List.of(manifest))).isEmpty();
         assertThat(VisibleChunks.hidden(List.of(manifest))).isEmpty();
     }
 
     private static FileChunk chunk(long offset, long size, long time, String id) {
-        return FileChunk.newBuilder().setOffset(offset).setSize(size).setModifiedTsNs(time).setFileId(id).build();
+        return FileChunk.newBuilder()
+                .setOffset(offset)
+                .setSize(size)
+                .setModifiedTsNs(time)
+                .setFileId(id)
+                .build();
     }
 
     private static List<FileChunk> chunks(Seed seed) {
@@ -73,7 +84,8 @@ class VisibleChunksTest {
         int count = random.nextInt(9);
         for (int i = 0; i < count; i++) {
             int offset = random.nextInt(FILE_BYTES);
-            chunks.add(chunk(offset, random.nextInt(FILE_BYTES - offset + 1), random.nextInt(5), "1," + i + "100000000"));
+            chunks.add(
+                    chunk(offset, random.nextInt(FILE_BYTES - offset + 1), random.nextInt(5), "1," + i + "100000000"));
         }
         return chunks;
     }
@@ -86,7 +98,8 @@ class VisibleChunksTest {
             for (int i = 0; i < chunks.size(); i++) {
                 FileChunk chunk = chunks.get(i);
                 boolean covers = chunk.getOffset() <= at && at < chunk.getOffset() + chunk.getSize();
-                boolean newer = owners[at] == NONE || chunk.getModifiedTsNs() >= chunks.get(owners[at]).getModifiedTsNs();
+                boolean newer = owners[at] == NONE
+                        || chunk.getModifiedTsNs() >= chunks.get(owners[at]).getModifiedTsNs();
                 if (covers && newer) owners[at] = i;
             }
         }

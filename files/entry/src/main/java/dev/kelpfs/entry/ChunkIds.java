@@ -59,7 +59,8 @@ public final class ChunkIds {
     private static FileChunk withText(FileChunk chunk) {
         FileChunk.Builder changed = chunk.toBuilder();
         if (chunk.hasFid()) changed.setFileId(read(chunk.getFid()).toString());
-        if (chunk.hasSourceFid()) changed.setSourceFileId(read(chunk.getSourceFid()).toString());
+        if (chunk.hasSourceFid())
+            changed.setSourceFileId(read(chunk.getSourceFid()).toString());
         return changed.build();
     }
 
@@ -75,7 +76,10 @@ public final class ChunkIds {
     /** Converts an id to its numeric wire form. */
     public static dev.kelpfs.wire.filer.FileId toWire(FileId id) {
         return dev.kelpfs.wire.filer.FileId.newBuilder()
-                .setVolumeId(id.volume().bits()).setFileKey(id.key().bits()).setCookie(id.cookie().bits()).build();
+                .setVolumeId(id.volume().bits())
+                .setFileKey(id.key().bits())
+                .setCookie(id.cookie().bits())
+                .build();
     }
 
     private static FileId read(dev.kelpfs.wire.filer.FileId id) {

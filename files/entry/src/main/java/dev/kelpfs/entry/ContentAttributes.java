@@ -10,8 +10,8 @@ import java.util.Locale;
  * <p>Source: docs/protocol/s3.md, Object attributes.
  */
 public final class ContentAttributes {
-    private static final List<String> PREFIXES = List.of("seaweed-x-amz-etag", "x-seaweedfs-checksum-", "x-seaweedfs-multipart-",
-            "x-seaweedfs-upload-id");
+    private static final List<String> PREFIXES =
+            List.of("seaweed-x-amz-etag", "x-seaweedfs-checksum-", "x-seaweedfs-multipart-", "x-seaweedfs-upload-id");
 
     private ContentAttributes() {}
 

@@ -13,7 +13,8 @@ public record EntryName(String directory, String name) {
      * @throws IllegalArgumentException if the path does not start with a slash
      */
     public static EntryName of(String path) {
-        if (!path.startsWith("/")) throw new IllegalArgumentException("filer path must start with /, got \"" + path + "\"");
+        if (!path.startsWith("/"))
+            throw new IllegalArgumentException("filer path must start with /, got \"" + path + "\"");
         int end = path.length();
         while (end > 1 && path.charAt(end - 1) == '/') end--;
         int slash = path.lastIndexOf('/', end - 1);

@@ -9,6 +9,7 @@ public final class EntryPath implements Comparable<EntryPath> {
     public static final int MAX_NAME_BYTES = 255;
     /** Maximum path length. Bounds the cost of a request, which locks and looks up every parent directory. */
     public static final int MAX_BYTES = 8192;
+
     public static final EntryPath ROOT = new EntryPath("/");
 
     private final String text;
@@ -23,7 +24,8 @@ public final class EntryPath implements Comparable<EntryPath> {
      * @throws EntryPathException if the path is invalid; the message gives the reason
      */
     public static EntryPath parse(String text) {
-        if (text.isEmpty() || text.charAt(0) != '/') throw new EntryPathException("path must start with a slash, got \"" + text + "\"");
+        if (text.isEmpty() || text.charAt(0) != '/')
+            throw new EntryPathException("path must start with a slash, got \"" + text + "\"");
         int end = text.length() > 1 && text.endsWith("/") ? text.length() - 1 : text.length();
         if (end == 1) return ROOT;
         int bytes = 0;
@@ -33,7 +35,8 @@ public final class EntryPath implements Comparable<EntryPath> {
             bytes += 1 + checkedBytes(text, from, to);
             from = to + 1;
         }
-        if (bytes > MAX_BYTES) throw EntryPathException.tooLong("path must be at most " + MAX_BYTES + " bytes, got " + bytes);
+        if (bytes > MAX_BYTES)
+            throw EntryPathException.tooLong("path must be at most " + MAX_BYTES + " bytes, got " + bytes);
         return new EntryPath(end == text.length() ? text : text.substring(0, end));
     }
 
@@ -99,8 +102,10 @@ public final class EntryPath implements Comparable<EntryPath> {
             char c = text.charAt(i);
             if (c == 0) throw new EntryPathException("name must not contain NUL");
             if (Character.isSurrogate(c)) {
-                boolean pair = Character.isHighSurrogate(c) && i + 1 < to && Character.isLowSurrogate(text.charAt(i + 1));
-                if (!pair) throw new EntryPathException("name must be valid Unicode; unpaired surrogate at position " + i);
+                boolean pair =
+                        Character.isHighSurrogate(c) && i + 1 < to && Character.isLowSurrogate(text.charAt(i + 1));
+                if (!pair)
+                    throw new EntryPathException("name must be valid Unicode; unpaired surrogate at position " + i);
                 i++;
                 bytes += 4;
             } else {
@@ -108,7 +113,8 @@ public final class EntryPath implements Comparable<EntryPath> {
             }
         }
         if (bytes > MAX_NAME_BYTES) {
-            throw EntryPathException.tooLong("entry name too long: " + bytes + " bytes, the limit is " + MAX_NAME_BYTES);
+            throw EntryPathException.tooLong(
+                    "entry name too long: " + bytes + " bytes, the limit is " + MAX_NAME_BYTES);
         }
         if (text.charAt(from) == '.' && (to - from == 1 || (to - from == 2 && text.charAt(from + 1) == '.'))) {
             throw new EntryPathException("name must not be . or .., got \"" + text + "\"");

@@ -22,7 +22,9 @@ public final class ImpliedDirectory {
 
     /** Returns the directory marked as implied. */
     public static Entry mark(EntryPath path, Entry directory) {
-        return directory.toBuilder().putExtended(KEY, ByteString.copyFromUtf8(path.toString())).build();
+        return directory.toBuilder()
+                .putExtended(KEY, ByteString.copyFromUtf8(path.toString()))
+                .build();
     }
 
     /**
@@ -30,7 +32,10 @@ public final class ImpliedDirectory {
      * regular directory at its new path.
      */
     public static Entry at(EntryPath path, Entry stored) {
-        return isImplied(stored) && !stored.getExtendedOrThrow(KEY).toStringUtf8().equals(path.toString()) ? unmark(stored) : stored;
+        return isImplied(stored)
+                        && !stored.getExtendedOrThrow(KEY).toStringUtf8().equals(path.toString())
+                ? unmark(stored)
+                : stored;
     }
 
     /** Returns the directory marked as explicitly created. */

@@ -15,6 +15,7 @@ public final class LockAttributes {
     public static final String UNTIL = "Seaweed-X-Amz-Retention-Until-Date";
     /** {@code ON} or {@code OFF}. */
     public static final String HOLD = "Seaweed-X-Amz-Legal-Hold";
+
     public static final Set<String> ALL = Set.of(MODE, UNTIL, HOLD);
 
     private LockAttributes() {}

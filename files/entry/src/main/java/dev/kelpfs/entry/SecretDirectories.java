@@ -9,7 +9,9 @@ import java.util.stream.Stream;
  */
 public final class SecretDirectories {
     public static final List<EntryPath> ALL = Stream.of(
-            "/etc/iam", "/etc/remote", "/etc/s3", "/etc/seaweedfs", "/topics/.system/log").map(EntryPath::parse).toList();
+                    "/etc/iam", "/etc/remote", "/etc/s3", "/etc/seaweedfs", "/topics/.system/log")
+            .map(EntryPath::parse)
+            .toList();
 
     private SecretDirectories() {}
 

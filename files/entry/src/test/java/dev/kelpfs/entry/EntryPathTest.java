@@ -32,7 +32,8 @@ class EntryPathTest {
         assertThat(EntryPath.ROOT.isIn(EntryPath.ROOT)).isFalse();
         assertThat(EntryPath.parse("/a/b/c").isIn(EntryPath.parse("/a"))).isFalse();
         assertThat(EntryPath.parse("/ab/c").isIn(EntryPath.parse("/a"))).isFalse();
-        assertThat(EntryPath.parse("/a/b/c").moved(EntryPath.parse("/a"), EntryPath.parse("/x/y"))).hasToString("/x/y/b/c");
+        assertThat(EntryPath.parse("/a/b/c").moved(EntryPath.parse("/a"), EntryPath.parse("/x/y")))
+                .hasToString("/x/y/b/c");
     }
 
     @ParameterizedTest
@@ -46,18 +47,23 @@ class EntryPathTest {
         assertThat(EntryPath.parse("/" + "n".repeat(255)).name()).hasSize(255);
         assertThat(EntryPath.parse("/" + "\uD83D\uDE00".repeat(63)).name()).hasSize(126);
         for (String name : List.of("n".repeat(256), "é".repeat(128), "\uD83D\uDE00".repeat(64))) {
-            assertThatThrownBy(() -> EntryPath.parse("/" + name)).isInstanceOfSatisfying(EntryPathException.class,
-                    error -> assertThat(error.isTooLong()).isTrue());
+            assertThatThrownBy(() -> EntryPath.parse("/" + name))
+                    .isInstanceOfSatisfying(
+                            EntryPathException.class,
+                            error -> assertThat(error.isTooLong()).isTrue());
         }
     }
 
     @Test
     void ordersNamesByUtf8Bytes() {
-        List<String> names = List.of("", "a", "a\u0001", "ab", "b", "é", "\uD7FF", "\uFF5E", "\uD83D\uDE00", "\uD83D\uDE01");
+        List<String> names =
+                List.of("", "a", "a\u0001", "ab", "b", "é", "\uD7FF", "\uFF5E", "\uD83D\uDE00", "\uD83D\uDE01");
         for (String one : names) {
             for (String other : names) {
-                int bytes = Arrays.compareUnsigned(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
-                assertThat(Integer.signum(NameOrder.BY_BYTES.compare(one, other))).isEqualTo(Integer.signum(bytes));
+                int bytes = Arrays.compareUnsigned(
+                        one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+                assertThat(Integer.signum(NameOrder.BY_BYTES.compare(one, other)))
+                        .isEqualTo(Integer.signum(bytes));
             }
         }
     }

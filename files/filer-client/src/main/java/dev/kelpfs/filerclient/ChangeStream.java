@@ -20,7 +20,8 @@ public final class ChangeStream implements AutoCloseable {
     private final Context.CancellableContext call;
     private final Iterator<SubscribeMetadataResponse> responses;
 
-    private ChangeStream(ServerAddress filer, Context.CancellableContext call, Iterator<SubscribeMetadataResponse> responses) {
+    private ChangeStream(
+            ServerAddress filer, Context.CancellableContext call, Iterator<SubscribeMetadataResponse> responses) {
         this.filer = filer;
         this.call = call;
         this.responses = responses;
@@ -31,7 +32,8 @@ public final class ChangeStream implements AutoCloseable {
         Context.CancellableContext call = Context.ROOT.withCancellation();
         Context before = call.attach();
         try {
-            return new ChangeStream(filer, call, calls.stubWithoutDeadline(filer).subscribeMetadata(request));
+            return new ChangeStream(
+                    filer, call, calls.stubWithoutDeadline(filer).subscribeMetadata(request));
         } finally {
             call.detach(before);
         }

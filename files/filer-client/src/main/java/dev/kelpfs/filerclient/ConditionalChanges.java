@@ -29,8 +29,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ConditionalChanges {
     private final FilerCalls calls;
-    private final UnaryStreamPool<ConditionalCreate, EntryOutcome> creations = new UnaryStreamPool<>(EntriesGrpc.getCreateMethod());
-    private final UnaryStreamPool<EntryModification, EntryOutcome> modifications = new UnaryStreamPool<>(EntriesGrpc.getModifyMethod());
+    private final UnaryStreamPool<ConditionalCreate, EntryOutcome> creations =
+            new UnaryStreamPool<>(EntriesGrpc.getCreateMethod());
+    private final UnaryStreamPool<EntryModification, EntryOutcome> modifications =
+            new UnaryStreamPool<>(EntriesGrpc.getModifyMethod());
 
     ConditionalChanges(FilerCalls calls) {
         this.calls = calls;
@@ -38,26 +40,35 @@ public final class ConditionalChanges {
 
     /** Creates a file or directory. */
     public EntryOutcome create(ConditionalCreate request) throws FilerException {
-        return calls.call("creation of " + request.getCreate().getDirectory() + "/" + request.getCreate().getEntry().getName(),
-                request.getCreate().getOExcl() ? RetrySafety.UNSAFE : RetrySafety.SAFE, (filer, address) -> isSmall(request)
-                        ? creations.call(filer.getChannel(), request, remainingNanos(filer)) : entries(filer).create(request));
+        return calls.call(
+                "creation of " + request.getCreate().getDirectory() + "/"
+                        + request.getCreate().getEntry().getName(),
+                request.getCreate().getOExcl() ? RetrySafety.UNSAFE : RetrySafety.SAFE,
+                (filer, address) -> isSmall(request)
+                        ? creations.call(filer.getChannel(), request, remainingNanos(filer))
+                        : entries(filer).create(request));
     }
 
     /** Atomically moves a file or an entire directory tree. */
     public EntryOutcome rename(ConditionalRename request) throws FilerException {
-        return calls.call("rename of " + request.getFrom() + " to " + request.getTo(), RetrySafety.UNSAFE,
+        return calls.call(
+                "rename of " + request.getFrom() + " to " + request.getTo(),
+                RetrySafety.UNSAFE,
                 (filer, address) -> entries(filer).rename(request));
     }
 
     /** Appends data to a file that has a single writer. */
     public EntryOutcome write(ContentWrite request) throws FilerException {
-        return callUnambiguously("write to " + request.getPath(), request.getLast() ? RetrySafety.UNSAFE : RetrySafety.SAFE,
+        return callUnambiguously(
+                "write to " + request.getPath(),
+                request.getLast() ? RetrySafety.UNSAFE : RetrySafety.SAFE,
                 (filer, address) -> entries(filer).write(request));
     }
 
     /** Partially updates a file or directory. Retried if the response is lost, unless it appends. */
     public EntryOutcome modify(EntryModification request) throws FilerException {
-        return calls.call("modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
+        return calls.call(
+                "modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
     }
 
     /**
@@ -66,12 +77,14 @@ public final class ConditionalChanges {
      * @throws FilerException also if the rejection follows an attempt that got no response and may have taken effect
      */
     public EntryOutcome modifyUnambiguously(EntryModification request) throws FilerException {
-        return callUnambiguously("modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
+        return callUnambiguously(
+                "modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
     }
 
     private EntryOutcome modify(SeaweedFilerBlockingStub filer, EntryModification request) {
         return isSmall(request)
-                ? modifications.call(filer.getChannel(), request, remainingNanos(filer)) : entries(filer).modify(request);
+                ? modifications.call(filer.getChannel(), request, remainingNanos(filer))
+                : entries(filer).modify(request);
     }
 
     private static RetrySafety repeat(EntryModification request) {
@@ -79,14 +92,16 @@ public final class ConditionalChanges {
     }
 
     /** Sends a request and returns a rejection only if it guarantees that nothing was changed. */
-    private EntryOutcome callUnambiguously(String operation, RetrySafety repeat, FilerCalls.Request<EntryOutcome> request) throws FilerException {
+    private EntryOutcome callUnambiguously(
+            String operation, RetrySafety repeat, FilerCalls.Request<EntryOutcome> request) throws FilerException {
         int[] attempts = new int[1];
         EntryOutcome outcome = calls.call(operation, repeat, (filer, address) -> {
             attempts[0]++;
             return request.send(filer, address);
         });
         if (attempts[0] == 1 || outcome.getRefusal() == EntryRefusal.ENTRY_ACCEPTED) return outcome;
-        throw new FilerException(FilerException.Reason.OUTCOME_UNKNOWN,
+        throw new FilerException(
+                FilerException.Reason.OUTCOME_UNKNOWN,
                 outcome.getReason() + "; an earlier attempt got no response and may have taken effect");
     }
 
@@ -105,7 +120,12 @@ public final class ConditionalChanges {
      * Like {@link #transact}, but for S3 gateways, which authorize bypassing a GOVERNANCE mode object lock themselves.
      */
     public <T> T transactObjects(Collection<String> paths, Transaction.Step<T> step) throws IOException {
-        return transact(LockedPaths.newBuilder().addAllPaths(paths).setEndsGovernance(true).build(), step);
+        return transact(
+                LockedPaths.newBuilder()
+                        .addAllPaths(paths)
+                        .setEndsGovernance(true)
+                        .build(),
+                step);
     }
 
     /**
@@ -113,8 +133,14 @@ public final class ConditionalChanges {
      *
      * @param signatures the client's signatures to attach to the change events
      */
-    public <T> T transact(Collection<String> paths, Collection<Integer> signatures, Transaction.Step<T> step) throws IOException {
-        return transact(LockedPaths.newBuilder().addAllPaths(paths).addAllSignatures(signatures).build(), step);
+    public <T> T transact(Collection<String> paths, Collection<Integer> signatures, Transaction.Step<T> step)
+            throws IOException {
+        return transact(
+                LockedPaths.newBuilder()
+                        .addAllPaths(paths)
+                        .addAllSignatures(signatures)
+                        .build(),
+                step);
     }
 
     private <T> T transact(LockedPaths begin, Transaction.Step<T> step) throws IOException {
@@ -122,7 +148,8 @@ public final class ConditionalChanges {
         List<T> result = new ArrayList<>(1);
         calls.call("transaction on " + begin.getPathsList(), RetrySafety.UNSAFE, (filer, address) -> {
             try {
-                EntriesStub stub = EntriesGrpc.newStub(filer.getChannel()).withDeadline(filer.getCallOptions().getDeadline());
+                EntriesStub stub = EntriesGrpc.newStub(filer.getChannel())
+                        .withDeadline(filer.getCallOptions().getDeadline());
                 result.add(Transaction.run(stub, begin, step));
             } catch (IOException stepFailure) {
                 failed[0] = stepFailure;
@@ -142,6 +169,7 @@ public final class ConditionalChanges {
     }
 
     private static EntriesBlockingStub entries(SeaweedFilerBlockingStub filer) {
-        return EntriesGrpc.newBlockingStub(filer.getChannel()).withDeadline(filer.getCallOptions().getDeadline());
+        return EntriesGrpc.newBlockingStub(filer.getChannel())
+                .withDeadline(filer.getCallOptions().getDeadline());
     }
 }

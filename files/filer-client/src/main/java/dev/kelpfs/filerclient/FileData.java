@@ -58,7 +58,8 @@ public final class FileData implements AutoCloseable {
     private @Nullable Cluster cluster;
 
     /** Cluster settings and clients, loaded on the first request. */
-    private record Cluster(KelpClient client, ChunkStore chunks, ChunkReader reader, GetFilerConfigurationResponse settings) {}
+    private record Cluster(
+            KelpClient client, ChunkStore chunks, ChunkReader reader, GetFilerConfigurationResponse settings) {}
 
     FileData(FilerClient filer, FilerClientOptions options, Executor threads, Function<FileId, String> readTokens) {
         this.readTokens = readTokens;
@@ -83,7 +84,8 @@ public final class FileData implements AutoCloseable {
      */
     public InputStream open(Entry entry, long offset, long length) throws IOException {
         if (EntryContent.isRemoteOnly(entry)) {
-            throw new IOException("content of " + entry.getName() + " exists only in remote storage " + entry.getRemoteEntry().getStorageName() + "; fetch it with remote.cache in weed shell");
+            throw new IOException("content of " + entry.getName() + " exists only in remote storage "
+                    + entry.getRemoteEntry().getStorageName() + "; fetch it with remote.cache in weed shell");
         }
         if (!entry.getContent().isEmpty()) {
             int end = Math.toIntExact(offset + length);
@@ -116,17 +118,22 @@ public final class FileData implements AutoCloseable {
      *
      * @throws FilerException PRECONDITION_FAILED if it does not
      */
-    public Entry storeIf(WriteCondition condition, String path, InputStream content, Entry attributes) throws IOException {
+    public Entry storeIf(WriteCondition condition, String path, InputStream content, Entry attributes)
+            throws IOException {
         return store(path, content, attributes, Placement.DEFAULT, condition);
     }
 
-    private Entry store(String path, InputStream content, Entry attributes, Placement placement, WriteCondition condition)
+    private Entry store(
+            String path, InputStream content, Entry attributes, Placement placement, WriteCondition condition)
             throws IOException {
         WriteSpec terms = WriteSpec.of(attributes.getAttributes().getMime(), -1)
-                .placed(Place.of(placement)).withTtl(placement.ttl()).with(Inlining.ALLOWED);
+                .placed(Place.of(placement))
+                .withTtl(placement.ttl())
+                .with(Inlining.ALLOWED);
         return write(path, content, terms, written -> entry(EntryName.of(path).name(), written, attributes), entry -> {
             CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder()
-                    .setDirectory(EntryName.of(path).directory()).setEntry(entry);
+                    .setDirectory(EntryName.of(path).directory())
+                    .setEntry(entry);
             if (condition.getClausesCount() > 0) request.setCondition(condition);
             filer.createComplete(request.build());
             return entry;
@@ -141,14 +148,22 @@ public final class FileData implements AutoCloseable {
      * @param preparation validates the content once it is fully stored
      */
     public <P, T> T write(
-            String path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
-            ContentCommit.Step<P, T, IOException> step) throws IOException {
+            String path,
+            InputStream content,
+            WriteSpec terms,
+            ContentCommit.Preparation<P> preparation,
+            ContentCommit.Step<P, T, IOException> step)
+            throws IOException {
         Cluster now = cluster();
-        int chunkBytes = terms.chunkBytes() > 0 ? terms.chunkBytes()
+        int chunkBytes = terms.chunkBytes() > 0
+                ? terms.chunkBytes()
                 : options.chunkBytes() > 0 ? options.chunkBytes() : Math.max(1, now.settings.getMaxMb()) << 20;
         WritePlan plan = WritePlan.of(placement(terms), terms.modifiedNanos() > 0 ? terms.modifiedNanos() : nowNanos())
-                .at(terms.offset()).expecting(terms.expectedBytes()).inliningBelow(inlineBelowBytes(path, terms))
-                .withFormat(new WritePlan.Format(chunkBytes, terms.mime(), encrypts(now), terms.synced().orElse(false)));
+                .at(terms.offset())
+                .expecting(terms.expectedBytes())
+                .inliningBelow(inlineBelowBytes(path, terms))
+                .withFormat(new WritePlan.Format(
+                        chunkBytes, terms.mime(), encrypts(now), terms.synced().orElse(false)));
         ChunkStore placed = new PlacedChunkStore(filer, now.client, now.chunks, path);
         return new ChunkWriter(placed, memory, threads, random).write(content, plan, preparation, step);
     }
@@ -156,8 +171,14 @@ public final class FileData implements AutoCloseable {
     /** Returns the placement requested by the writer. The filer applies the path rules when it assigns a file id. */
     private static Placement placement(WriteSpec terms) {
         Place place = terms.place();
-        return Placement.DEFAULT.inCollection(place.collection()).replicated(place.replication()).withTtl(terms.ttl().orElse(Ttl.NONE))
-                .onDisk(place.diskType()).inDataCenter(place.dataCenter()).inRack(place.rack()).onNode(place.dataNode());
+        return Placement.DEFAULT
+                .inCollection(place.collection())
+                .replicated(place.replication())
+                .withTtl(terms.ttl().orElse(Ttl.NONE))
+                .onDisk(place.diskType())
+                .inDataCenter(place.dataCenter())
+                .inRack(place.rack())
+                .onNode(place.dataNode());
     }
 
     /**
@@ -165,7 +186,8 @@ public final class FileData implements AutoCloseable {
      * threshold, which it does not expose.
      */
     private static int inlineBelowBytes(String path, WriteSpec terms) {
-        boolean isInline = terms.inlining() == Inlining.WANTED || (terms.inlining() == Inlining.ALLOWED && path.startsWith(CONFIG_PREFIX));
+        boolean isInline = terms.inlining() == Inlining.WANTED
+                || (terms.inlining() == Inlining.ALLOWED && path.startsWith(CONFIG_PREFIX));
         return isInline ? WriteSpec.MAX_INLINE_BYTES : 0;
     }
 
@@ -175,7 +197,8 @@ public final class FileData implements AutoCloseable {
      * @throws IOException if a manifest cannot be read
      */
     public void visitChunks(Entry entry, Consumer<FileChunk> visitor) throws IOException {
-        if (entry.getChunksList().stream().noneMatch(FileChunk::getIsChunkManifest)) entry.getChunksList().forEach(visitor);
+        if (entry.getChunksList().stream().noneMatch(FileChunk::getIsChunkManifest))
+            entry.getChunksList().forEach(visitor);
         else new ChunkManifests(cluster().chunks).visit(entry.getChunksList(), visitor);
     }
 
@@ -208,11 +231,15 @@ public final class FileData implements AutoCloseable {
      * @param placement empty fields are determined by the filer's path rules
      * @param synced whether to acknowledge only once the data is on disk on all replicas
      */
-    public FileChunk write(String path, byte[] content, long offset, Placement placement, boolean synced) throws IOException {
+    public FileChunk write(String path, byte[] content, long offset, Placement placement, boolean synced)
+            throws IOException {
         Cluster now = cluster();
-        WritePlan plan = WritePlan.of(placement, nowNanos()).at(offset)
-                .withFormat(new WritePlan.Format(Math.max(1, content.length), WriteSpec.NOT_COMPRESSED, encrypts(now), synced));
-        return new ChunkWriter(new PlacedChunkStore(filer, now.client, now.chunks, path), memory, threads, random).write(content, plan);
+        WritePlan plan = WritePlan.of(placement, nowNanos())
+                .at(offset)
+                .withFormat(new WritePlan.Format(
+                        Math.max(1, content.length), WriteSpec.NOT_COMPRESSED, encrypts(now), synced));
+        return new ChunkWriter(new PlacedChunkStore(filer, now.client, now.chunks, path), memory, threads, random)
+                .write(content, plan);
     }
 
     /**
@@ -228,7 +255,8 @@ public final class FileData implements AutoCloseable {
         Cluster now = cluster();
         for (VolumeId volume : volumes) {
             ChunkStore volumeStore = new VolumeChunkStore(filer, now.client, now.chunks, path, volume);
-            volumeStore.discard(List.of(volumeStore.put(new ChunkStore.StoredForm(new byte[1], false, true), Placement.DEFAULT)));
+            volumeStore.discard(
+                    List.of(volumeStore.put(new ChunkStore.StoredForm(new byte[1], false, true), Placement.DEFAULT)));
         }
     }
 
@@ -240,16 +268,23 @@ public final class FileData implements AutoCloseable {
      */
     public FileChunk copyTo(String path, FileChunk chunk, VolumeId volume) throws IOException {
         Cluster now = cluster();
-        FileId old = ChunkIds.of(chunk).orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid file id"));
+        FileId old = ChunkIds.of(chunk)
+                .orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid file id"));
         byte[] content;
-        try (InputStream in = now.client.get(old)
-                .orElseThrow(() -> new IOException("chunk " + old + " is not on any volume server")).body()) {
+        try (InputStream in = now.client
+                .get(old)
+                .orElseThrow(() -> new IOException("chunk " + old + " is not on any volume server"))
+                .body()) {
             content = in.readAllBytes();
         }
         ChunkStore volumeStore = new VolumeChunkStore(filer, now.client, now.chunks, path, volume);
         FileId id = volumeStore.put(new ChunkStore.StoredForm(content, false, false), Placement.DEFAULT);
-        return chunk.toBuilder().clearFid().setFileId(id.toString())
-                .setIsCompressed(chunk.getIsCompressed() && !chunk.getCipherKey().isEmpty()).build();
+        return chunk.toBuilder()
+                .clearFid()
+                .setFileId(id.toString())
+                .setIsCompressed(
+                        chunk.getIsCompressed() && !chunk.getCipherKey().isEmpty())
+                .build();
     }
 
     /** Returns the chunks listed in a manifest, which may themselves be manifests. */
@@ -264,7 +299,8 @@ public final class FileData implements AutoCloseable {
      * @param old the manifest it will replace
      * @return the new manifest, which no entry references yet
      */
-    public FileChunk storeManifest(String path, FileChunk old, List<FileChunk> chunks, VolumeId volume) throws IOException {
+    public FileChunk storeManifest(String path, FileChunk old, List<FileChunk> chunks, VolumeId volume)
+            throws IOException {
         Cluster now = cluster();
         WritePlan.Format defaults = WritePlan.Format.DEFAULT;
         WritePlan plan = WritePlan.of(Placement.DEFAULT, old.getModifiedTsNs())
@@ -284,12 +320,19 @@ public final class FileData implements AutoCloseable {
 
     private Entry entry(String name, WrittenContent written, Entry template) {
         long now = options.clock().instant().getEpochSecond();
-        FuseAttributes.Builder attributes = template.getAttributes().toBuilder().setFileSize(written.bytes()).setMd5(written.md5());
+        FuseAttributes.Builder attributes = template.getAttributes().toBuilder()
+                .setFileSize(written.bytes())
+                .setMd5(written.md5());
         if (attributes.getMtime() == 0) attributes.setMtime(now);
         if (attributes.getCrtime() == 0) attributes.setCrtime(now);
         if (attributes.getFileMode() == 0) attributes.setFileMode(FILE_MODE);
         return template.toBuilder()
-                .setName(name).setContent(written.inline()).clearChunks().addAllChunks(written.chunks()).setAttributes(attributes).build();
+                .setName(name)
+                .setContent(written.inline())
+                .clearChunks()
+                .addAllChunks(written.chunks())
+                .setAttributes(attributes)
+                .build();
     }
 
     private long nowNanos() {
@@ -299,10 +342,18 @@ public final class FileData implements AutoCloseable {
     private synchronized Cluster cluster() throws FilerException {
         if (cluster == null) {
             GetFilerConfigurationResponse settings = filer.configuration();
-            ClientOptions direct = ClientOptions.of(settings.getMastersList().stream().map(ServerAddress::parse).toList())
-                    .withChunksOf(0).withDeletedFiles().withTls(options.tls());
+            ClientOptions direct = ClientOptions.of(settings.getMastersList().stream()
+                            .map(ServerAddress::parse)
+                            .toList())
+                    .withChunksOf(0)
+                    .withDeletedFiles()
+                    .withTls(options.tls());
             KelpClient client = KelpClient.connect(
-                    withAccessMode(options.sharesRetryTimeout() ? direct.forServer() : direct.withRetryTimeout(options.retryTimeout())), readTokens);
+                    withAccessMode(
+                            options.sharesRetryTimeout()
+                                    ? direct.forServer()
+                                    : direct.withRetryTimeout(options.retryTimeout())),
+                    readTokens);
             ChunkStore chunks = new ClusterChunkStore(client);
             cluster = new Cluster(client, chunks, new ChunkReader(chunks, memory, threads), settings);
         }

@@ -25,7 +25,10 @@ final class FilerCalls {
     private static final long MAX_BACKOFF_MILLIS = 3_000;
 
     /** Whether a request may be retried when the outcome of the previous attempt is unknown. */
-    enum RetrySafety { SAFE, UNSAFE }
+    enum RetrySafety {
+        SAFE,
+        UNSAFE
+    }
 
     /** One request to one filer. */
     @FunctionalInterface
@@ -37,6 +40,7 @@ final class FilerCalls {
     private final RpcChannels channels;
     /** Index of the filer that last responded. */
     private volatile int preferred;
+
     private final Outage outage;
 
     FilerCalls(FilerClientOptions options, RpcChannels channels) {
@@ -90,9 +94,13 @@ final class FilerCalls {
                 }
             }
             long ownMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - start);
-            long elapsedMillis = options.sharesRetryTimeout() ? Math.max(ownMillis, outage.recordFailure().toMillis()) : ownMillis;
+            long elapsedMillis = options.sharesRetryTimeout()
+                    ? Math.max(ownMillis, outage.recordFailure().toMillis())
+                    : ownMillis;
             long remainingMillis = options.retryTimeout().toMillis() - elapsedMillis;
-            if (remainingMillis <= 0) throw withoutResponse(operation, filers.size() == 1 ? filers.get(0) : filers, Objects.requireNonNull(last), wasSent);
+            if (remainingMillis <= 0)
+                throw withoutResponse(
+                        operation, filers.size() == 1 ? filers.get(0) : filers, Objects.requireNonNull(last), wasSent);
             pause(operation, Math.min(remainingMillis, backoffMillis(round)));
         }
     }
@@ -108,17 +116,22 @@ final class FilerCalls {
     }
 
     private SeaweedFilerBlockingStub stub(ServerAddress filer) {
-        return stubWithoutDeadline(filer).withDeadlineAfter(options.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
+        return stubWithoutDeadline(filer)
+                .withDeadlineAfter(options.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static boolean hasNoResponse(Status status) {
         return status.getCode() == Status.Code.UNAVAILABLE || status.getCode() == Status.Code.DEADLINE_EXCEEDED;
     }
 
-    private static FilerException withoutResponse(String operation, Object filer, StatusRuntimeException failed, boolean wasSent) {
+    private static FilerException withoutResponse(
+            String operation, Object filer, StatusRuntimeException failed, boolean wasSent) {
         String text = operation + " at filer " + filer + ": " + GrpcStatusText.of(failed.getStatus());
         return wasSent
-                ? new FilerException(Reason.OUTCOME_UNKNOWN, text + "; no response received, the request may have taken effect", failed)
+                ? new FilerException(
+                        Reason.OUTCOME_UNKNOWN,
+                        text + "; no response received, the request may have taken effect",
+                        failed)
                 : new FilerException(Reason.UNREACHABLE, text, failed);
     }
 

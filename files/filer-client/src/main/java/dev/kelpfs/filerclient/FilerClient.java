@@ -26,9 +26,9 @@ import dev.kelpfs.wire.filer.KvGetRequest;
 import dev.kelpfs.wire.filer.KvPutRequest;
 import dev.kelpfs.wire.filer.ListEntriesRequest;
 import dev.kelpfs.wire.filer.LookupDirectoryEntryRequest;
-import dev.kelpfs.wire.filer.SeaweedFilerGrpc.SeaweedFilerBlockingStub;
 import dev.kelpfs.wire.filer.PosixLockRequest;
 import dev.kelpfs.wire.filer.PosixLockResponse;
+import dev.kelpfs.wire.filer.SeaweedFilerGrpc.SeaweedFilerBlockingStub;
 import dev.kelpfs.wire.filer.StatisticsRequest;
 import dev.kelpfs.wire.filer.StatisticsResponse;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
@@ -107,7 +107,9 @@ public final class FilerClient implements AutoCloseable {
 
     /** Returns the filer's configuration. */
     public GetFilerConfigurationResponse configuration() throws FilerException {
-        return calls.call("configuration request", RetrySafety.SAFE,
+        return calls.call(
+                "configuration request",
+                RetrySafety.SAFE,
                 (filer, address) -> filer.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
 
@@ -117,19 +119,26 @@ public final class FilerClient implements AutoCloseable {
      * @throws FilerException if no filer responds within the longer of this limit and the retry timeout
      */
     public void requireReachable(Duration limit) throws FilerException {
-        calls.call("configuration request", RetrySafety.SAFE, (filer, address) -> filer
-                .withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS)
-                .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
+        calls.call(
+                "configuration request",
+                RetrySafety.SAFE,
+                (filer, address) -> filer.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS)
+                        .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
 
     /** Returns the entry at a path, or empty if there is none. The root always exists. */
     public Optional<Entry> find(String path) throws FilerException {
         EntryName name = EntryName.of(path);
         LookupDirectoryEntryRequest request = LookupDirectoryEntryRequest.newBuilder()
-                .setDirectory(name.directory()).setName(name.name()).build();
+                .setDirectory(name.directory())
+                .setName(name.name())
+                .build();
         try {
             return Optional.of(calls.call(
-                    "lookup of " + path, List.of(path), RetrySafety.SAFE, (filer, address) -> filer.lookupDirectoryEntry(request).getEntry()));
+                    "lookup of " + path,
+                    List.of(path),
+                    RetrySafety.SAFE,
+                    (filer, address) -> filer.lookupDirectoryEntry(request).getEntry()));
         } catch (FilerException failed) {
             if (failed.reason() == Reason.NOT_FOUND) return Optional.empty();
             throw failed;
@@ -141,8 +150,12 @@ public final class FilerClient implements AutoCloseable {
      * avoid missing changes, call this first, then read the entries, then follow changes from the returned time.
      */
     public long latestChangeNanos() throws FilerException {
-        LookupDirectoryEntryRequest root = LookupDirectoryEntryRequest.newBuilder().setDirectory("/").build();
-        return calls.call("lookup of /", RetrySafety.SAFE, (filer, address) -> filer.lookupDirectoryEntry(root).getLogTsNs());
+        LookupDirectoryEntryRequest root =
+                LookupDirectoryEntryRequest.newBuilder().setDirectory("/").build();
+        return calls.call(
+                "lookup of /",
+                RetrySafety.SAFE,
+                (filer, address) -> filer.lookupDirectoryEntry(root).getLogTsNs());
     }
 
     /**
@@ -156,7 +169,11 @@ public final class FilerClient implements AutoCloseable {
     public List<Entry> list(String directory, String after, String prefix, int limit) throws FilerException {
         if (limit < 1) throw new IllegalArgumentException("page limit must be at least 1, got " + limit);
         ListEntriesRequest request = ListEntriesRequest.newBuilder()
-                .setDirectory(directory).setStartFromFileName(after).setPrefix(prefix).setLimit(limit).build();
+                .setDirectory(directory)
+                .setStartFromFileName(after)
+                .setPrefix(prefix)
+                .setLimit(limit)
+                .build();
         return calls.call("listing of " + directory, List.of(directory), RetrySafety.SAFE, (filer, address) -> {
             List<Entry> page = new ArrayList<>();
             filer.listEntries(request).forEachRemaining(response -> page.add(response.getEntry()));
@@ -176,21 +193,25 @@ public final class FilerClient implements AutoCloseable {
 
     /** Like {@link #create}, but for a complete file, which path rules may protect from now on. */
     public CreateEntryResponse createComplete(CreateEntryRequest request) throws FilerException {
-        return create(request, (filer, address) ->
-                extensions.call(address, () -> entries(filer).store(request), () -> filer.createEntry(request)));
+        return create(
+                request,
+                (filer, address) -> extensions.call(
+                        address, () -> entries(filer).store(request), () -> filer.createEntry(request)));
     }
 
-    private CreateEntryResponse create(CreateEntryRequest request, FilerCalls.Request<CreateEntryResponse> sending) throws FilerException {
+    private CreateEntryResponse create(CreateEntryRequest request, FilerCalls.Request<CreateEntryResponse> sending)
+            throws FilerException {
         String path = join(request.getDirectory(), request.getEntry().getName());
         String operation = "creation of " + path;
         boolean isConditional = request.getOExcl() || request.hasCondition();
-        return calls.call(operation, List.of(path), isConditional ? RetrySafety.UNSAFE : RetrySafety.SAFE, (filer, address) -> {
-            InBandError error = new InBandError(path);
-            CreateEntryResponse response = sending.send(error.capture(filer), address);
-            if (response.getError().isEmpty()) return response;
-            ErrorCode code = FilerException.codeOf(response.getErrorCode(), error.code(response.getError()));
-            throw FilerException.of(operation, address, code, response.getError());
-        });
+        return calls.call(
+                operation, List.of(path), isConditional ? RetrySafety.UNSAFE : RetrySafety.SAFE, (filer, address) -> {
+                    InBandError error = new InBandError(path);
+                    CreateEntryResponse response = sending.send(error.capture(filer), address);
+                    if (response.getError().isEmpty()) return response;
+                    ErrorCode code = FilerException.codeOf(response.getErrorCode(), error.code(response.getError()));
+                    throw FilerException.of(operation, address, code, response.getError());
+                });
     }
 
     private static String join(String directory, String name) {
@@ -198,7 +219,8 @@ public final class FilerClient implements AutoCloseable {
     }
 
     private static EntriesBlockingStub entries(SeaweedFilerBlockingStub filer) {
-        return EntriesGrpc.newBlockingStub(filer.getChannel()).withDeadline(filer.getCallOptions().getDeadline());
+        return EntriesGrpc.newBlockingStub(filer.getChannel())
+                .withDeadline(filer.getCallOptions().getDeadline());
     }
 
     /**
@@ -209,16 +231,26 @@ public final class FilerClient implements AutoCloseable {
     public void update(UpdateEntryRequest request) throws FilerException {
         boolean isConditional = request.hasCondition() || request.getExpectedExtendedCount() > 0;
         String path = join(request.getDirectory(), request.getEntry().getName());
-        calls.call("update of " + path, List.of(path),
-                isConditional ? RetrySafety.UNSAFE : RetrySafety.SAFE, (filer, address) -> filer.updateEntry(request));
+        calls.call(
+                "update of " + path,
+                List.of(path),
+                isConditional ? RetrySafety.UNSAFE : RetrySafety.SAFE,
+                (filer, address) -> filer.updateEntry(request));
     }
 
     /** Appends chunks to a file, creating it if necessary. */
     public void append(String path, Collection<FileChunk> chunks) throws FilerException {
         EntryName name = EntryName.of(path);
         AppendToEntryRequest request = AppendToEntryRequest.newBuilder()
-                .setDirectory(name.directory()).setEntryName(name.name()).addAllChunks(chunks).build();
-        calls.call("append to " + path, List.of(path), RetrySafety.UNSAFE, (filer, address) -> filer.appendToEntry(request));
+                .setDirectory(name.directory())
+                .setEntryName(name.name())
+                .addAllChunks(chunks)
+                .build();
+        calls.call(
+                "append to " + path,
+                List.of(path),
+                RetrySafety.UNSAFE,
+                (filer, address) -> filer.appendToEntry(request));
     }
 
     /** Returns the API for conditional changes (compare-and-set), which only Kelp filers support. */
@@ -228,7 +260,9 @@ public final class FilerClient implements AutoCloseable {
 
     /** Returns the cluster's capacity and usage. */
     public StatisticsResponse statistics() throws FilerException {
-        return calls.call("statistics request", RetrySafety.SAFE,
+        return calls.call(
+                "statistics request",
+                RetrySafety.SAFE,
                 (filer, address) -> filer.statistics(StatisticsRequest.getDefaultInstance()));
     }
 
@@ -254,16 +288,22 @@ public final class FilerClient implements AutoCloseable {
         EntryName old = EntryName.of(from);
         EntryName changed = EntryName.of(to);
         rename(AtomicRenameEntryRequest.newBuilder()
-                .setOldDirectory(old.directory()).setOldName(old.name())
-                .setNewDirectory(changed.directory()).setNewName(changed.name()).build());
+                .setOldDirectory(old.directory())
+                .setOldName(old.name())
+                .setNewDirectory(changed.directory())
+                .setNewName(changed.name())
+                .build());
     }
 
     /** Like {@link #rename(String, String)}, but with access to all request options. */
     public void rename(AtomicRenameEntryRequest request) throws FilerException {
         String from = join(request.getOldDirectory(), request.getOldName());
         String to = join(request.getNewDirectory(), request.getNewName());
-        calls.call("rename of " + from + " to " + to, List.of(from, to),
-                RetrySafety.UNSAFE, (filer, address) -> filer.atomicRenameEntry(request));
+        calls.call(
+                "rename of " + from + " to " + to,
+                List.of(from, to),
+                RetrySafety.UNSAFE,
+                (filer, address) -> filer.atomicRenameEntry(request));
     }
 
     /**
@@ -283,26 +323,38 @@ public final class FilerClient implements AutoCloseable {
     public Entry fetchRemote(String path) throws FilerException {
         EntryName name = EntryName.of(path);
         CacheRemoteObjectToLocalClusterRequest request = CacheRemoteObjectToLocalClusterRequest.newBuilder()
-                .setDirectory(name.directory()).setName(name.name()).build();
+                .setDirectory(name.directory())
+                .setName(name.name())
+                .build();
         // The response arrives only after the whole file is fetched, which is slow for large files.
-        return calls.call("remote fetch of " + path, List.of(path), RetrySafety.SAFE, (filer, address) ->
-                filer.withDeadlineAfter(MAX_FETCH_HOURS, TimeUnit.HOURS).cacheRemoteObjectToLocalCluster(request).getEntry());
+        return calls.call(
+                "remote fetch of " + path,
+                List.of(path),
+                RetrySafety.SAFE,
+                (filer, address) -> filer.withDeadlineAfter(MAX_FETCH_HOURS, TimeUnit.HOURS)
+                        .cacheRemoteObjectToLocalCluster(request)
+                        .getEntry());
     }
 
     /** Acquires, releases or renews file locks. Acquiring never blocks. Source: docs/protocol/filer.md, File locks */
     public PosixLockResponse lock(PosixLockRequest request) throws FilerException {
-        return calls.call("lock request for " + request.getKey(), RetrySafety.SAFE, (filer, address) -> filer.posixLock(request));
+        return calls.call(
+                "lock request for " + request.getKey(), RetrySafety.SAFE, (filer, address) -> filer.posixLock(request));
     }
 
     /** Returns the value of a key in the filer's key-value store, or an empty value if the key does not exist. */
     public ByteString value(ByteString key) throws FilerException {
         KvGetRequest request = KvGetRequest.newBuilder().setKey(key).build();
-        return calls.call("key-value get", RetrySafety.SAFE, (filer, address) -> filer.kvGet(request).getValue());
+        return calls.call(
+                "key-value get",
+                RetrySafety.SAFE,
+                (filer, address) -> filer.kvGet(request).getValue());
     }
 
     /** Stores a value under a key. An empty value removes the key. */
     public void putValue(ByteString key, ByteString value) throws FilerException {
-        KvPutRequest request = KvPutRequest.newBuilder().setKey(key).setValue(value).build();
+        KvPutRequest request =
+                KvPutRequest.newBuilder().setKey(key).setValue(value).build();
         calls.call("key-value put", RetrySafety.SAFE, (filer, address) -> {
             String error = filer.kvPut(request).getError();
             if (error.isEmpty()) return error;
@@ -317,15 +369,26 @@ public final class FilerClient implements AutoCloseable {
      */
     AssignedData assign(String path, Placement wanted) throws FilerException {
         AssignVolumeRequest request = AssignVolumeRequest.newBuilder()
-                .setCount(1).setPath(path).setCollection(wanted.collection().text()).setReplication(wanted.replication())
-                .setTtlSec((int) wanted.ttl().duration().toSeconds()).setDiskType(wanted.diskType().tag())
-                .setDataCenter(wanted.dataCenter()).setRack(wanted.rack()).setDataNode(wanted.node()).build();
+                .setCount(1)
+                .setPath(path)
+                .setCollection(wanted.collection().text())
+                .setReplication(wanted.replication())
+                .setTtlSec((int) wanted.ttl().duration().toSeconds())
+                .setDiskType(wanted.diskType().tag())
+                .setDataCenter(wanted.dataCenter())
+                .setRack(wanted.rack())
+                .setDataNode(wanted.node())
+                .build();
         String operation = "assignment for " + path;
         return calls.call(operation, List.of(path), RetrySafety.SAFE, (stub, address) -> {
             InBandError error = new InBandError(path);
             SeaweedFilerBlockingStub filer = error.capture(stub);
-            AssignedData assigned = extensions.call(address, () -> entries(filer).assign(request),
-                    () -> AssignedData.newBuilder().setPlace(filer.assignVolume(request)).build());
+            AssignedData assigned = extensions.call(
+                    address,
+                    () -> entries(filer).assign(request),
+                    () -> AssignedData.newBuilder()
+                            .setPlace(filer.assignVolume(request))
+                            .build());
             String message = assigned.getPlace().getError();
             if (message.isEmpty()) return assigned;
             throw FilerException.of(operation, address, error.code(message), message);

@@ -24,8 +24,17 @@ import java.util.List;
  * @param sharesRetryTimeout whether the retry timeout is measured from the start of an outage rather than per request
  */
 public record FilerClientOptions(
-        List<ServerAddress> filers, Duration retryTimeout, Duration requestTimeout, long chunkMemoryBytes, Ticker ticker,
-        InstantSource clock, ClientTls tls, DataAccess access, int chunkBytes, boolean encryptsData, boolean sharesRetryTimeout) {
+        List<ServerAddress> filers,
+        Duration retryTimeout,
+        Duration requestTimeout,
+        long chunkMemoryBytes,
+        Ticker ticker,
+        InstantSource clock,
+        ClientTls tls,
+        DataAccess access,
+        int chunkBytes,
+        boolean encryptsData,
+        boolean sharesRetryTimeout) {
     private static final long CHUNK_MEMORY_BYTES = 64 << 20;
     private static final Duration RESTART_GRACE_PERIOD = Duration.ofSeconds(12);
 
@@ -33,7 +42,8 @@ public record FilerClientOptions(
         filers = List.copyOf(filers);
         if (filers.isEmpty()) throw new IllegalArgumentException("at least one filer address is required");
         if (retryTimeout.isNegative() || requestTimeout.isNegative() || requestTimeout.isZero()) {
-            throw new IllegalArgumentException("timeouts must not be negative: " + retryTimeout + ", " + requestTimeout);
+            throw new IllegalArgumentException(
+                    "timeouts must not be negative: " + retryTimeout + ", " + requestTimeout);
         }
     }
 
@@ -43,8 +53,17 @@ public record FilerClientOptions(
      */
     public static FilerClientOptions of(List<ServerAddress> filers) {
         return new FilerClientOptions(
-                filers, Duration.ofSeconds(30), Duration.ofSeconds(60), CHUNK_MEMORY_BYTES, Ticker.system(), InstantSource.system(),
-                ClientTls.NONE, DataAccess.DIRECT, 0, false, false);
+                filers,
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(60),
+                CHUNK_MEMORY_BYTES,
+                Ticker.system(),
+                InstantSource.system(),
+                ClientTls.NONE,
+                DataAccess.DIRECT,
+                0,
+                false,
+                false);
     }
 
     public static FilerClientOptions of(ServerAddress... filers) {
@@ -53,12 +72,31 @@ public record FilerClientOptions(
 
     public FilerClientOptions withRetryTimeout(Duration limit) {
         return new FilerClientOptions(
-                filers, limit, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, encryptsData,
+                filers,
+                limit,
+                requestTimeout,
+                chunkMemoryBytes,
+                ticker,
+                clock,
+                tls,
+                access,
+                chunkBytes,
+                encryptsData,
                 sharesRetryTimeout);
     }
 
     public FilerClientOptions withRequestTimeout(Duration limit) {
-        return new FilerClientOptions(filers, retryTimeout, limit, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, encryptsData,
+        return new FilerClientOptions(
+                filers,
+                retryTimeout,
+                limit,
+                chunkMemoryBytes,
+                ticker,
+                clock,
+                tls,
+                access,
+                chunkBytes,
+                encryptsData,
                 sharesRetryTimeout);
     }
 
@@ -68,18 +106,47 @@ public record FilerClientOptions(
      */
     public FilerClientOptions forServer() {
         return new FilerClientOptions(
-                filers, RESTART_GRACE_PERIOD, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, encryptsData, true);
+                filers,
+                RESTART_GRACE_PERIOD,
+                requestTimeout,
+                chunkMemoryBytes,
+                ticker,
+                clock,
+                tls,
+                access,
+                chunkBytes,
+                encryptsData,
+                true);
     }
 
     /** Sets the memory limit for data, which must be at least one chunk. */
     public FilerClientOptions withChunkMemory(long bytes) {
-        return new FilerClientOptions(filers, retryTimeout, requestTimeout, bytes, ticker, clock, tls, access, chunkBytes, encryptsData,
+        return new FilerClientOptions(
+                filers,
+                retryTimeout,
+                requestTimeout,
+                bytes,
+                ticker,
+                clock,
+                tls,
+                access,
+                chunkBytes,
+                encryptsData,
                 sharesRetryTimeout);
     }
 
     public FilerClientOptions withTls(ClientTls changed) {
         return new FilerClientOptions(
-                filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, changed, access, chunkBytes, encryptsData,
+                filers,
+                retryTimeout,
+                requestTimeout,
+                chunkMemoryBytes,
+                ticker,
+                clock,
+                changed,
+                access,
+                chunkBytes,
+                encryptsData,
                 sharesRetryTimeout);
     }
 
@@ -88,20 +155,48 @@ public record FilerClientOptions(
      */
     public FilerClientOptions withAccess(DataAccess changed) {
         return new FilerClientOptions(
-                filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, tls, changed, chunkBytes, encryptsData,
+                filers,
+                retryTimeout,
+                requestTimeout,
+                chunkMemoryBytes,
+                ticker,
+                clock,
+                tls,
+                changed,
+                chunkBytes,
+                encryptsData,
                 sharesRetryTimeout);
     }
 
     /** Sets the chunk size for new files; 0 uses the filer's. */
     public FilerClientOptions withChunksOf(int bytes) {
         return new FilerClientOptions(
-                filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, bytes, encryptsData,
+                filers,
+                retryTimeout,
+                requestTimeout,
+                chunkMemoryBytes,
+                ticker,
+                clock,
+                tls,
+                access,
+                bytes,
+                encryptsData,
                 sharesRetryTimeout);
     }
 
     /** Encrypts all new data before it is sent to volume servers. The keys are stored in the files' entries. */
     public FilerClientOptions withEncryptedData() {
-        return new FilerClientOptions(filers, retryTimeout, requestTimeout, chunkMemoryBytes, ticker, clock, tls, access, chunkBytes, true,
+        return new FilerClientOptions(
+                filers,
+                retryTimeout,
+                requestTimeout,
+                chunkMemoryBytes,
+                ticker,
+                clock,
+                tls,
+                access,
+                chunkBytes,
+                true,
                 sharesRetryTimeout);
     }
 }

@@ -56,8 +56,13 @@ public final class FilerException extends IOException implements Rejection {
     }
 
     FilerException(Reason reason, String message, Throwable cause) {
-        this(reason, message, reason == Reason.UNREACHABLE ? "the filer is currently unreachable; try again later"
-                : "no response from the filer; check whether the request took effect before retrying", cause);
+        this(
+                reason,
+                message,
+                reason == Reason.UNREACHABLE
+                        ? "the filer is currently unreachable; try again later"
+                        : "no response from the filer; check whether the request took effect before retrying",
+                cause);
     }
 
     private FilerException(Reason reason, String message, String explanation, @Nullable Throwable cause) {
@@ -127,7 +132,8 @@ public final class FilerException extends IOException implements Rejection {
         return switch (code) {
             case NO_SPACE -> new FilerException(Reason.NO_SPACE, message, ServerAddress.redact(error), null);
             case CLUSTER_UNAVAILABLE ->
-                new FilerException(Reason.UNREACHABLE, message, "the volume servers are unavailable; try again later", null);
+                new FilerException(
+                        Reason.UNREACHABLE, message, "the volume servers are unavailable; try again later", null);
             default -> new FilerException(reasonOf(code), message, error, null);
         };
     }

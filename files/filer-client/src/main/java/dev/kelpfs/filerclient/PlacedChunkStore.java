@@ -45,7 +45,8 @@ final class PlacedChunkStore implements ChunkStore {
             AssignedData assigned = filer.assign(path, placement);
             Assignment place = assignment(assigned.getPlace(), placement);
             try {
-                return client.upload(place, chunk.synced() || assigned.getSynced() ? file.synced() : file).id();
+                return client.upload(place, chunk.synced() || assigned.getSynced() ? file.synced() : file)
+                        .id();
             } catch (KelpException uploadFailure) {
                 chunks.discard(List.of(place.id()));
                 if (failed != null) uploadFailure.addSuppressed(failed);

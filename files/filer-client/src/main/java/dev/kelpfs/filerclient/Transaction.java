@@ -99,7 +99,7 @@ public final class Transaction {
         boolean committed = false;
         try {
             transaction.send(TransactionRequest.newBuilder().setBegin(begin));
-            for (;;) {
+            for (; ; ) {
                 try {
                     T result = step.run(transaction);
                     transaction.commit();
@@ -141,7 +141,8 @@ public final class Transaction {
         if (response.getResponseCase() == ResponseCase.RESTARTED) throw new Restarted();
         if (response.getResponseCase() == ResponseCase.OUTCOME) requireAccepted(response.getOutcome());
         if (response.getResponseCase() == expected) return response;
-        throw new FilerException(Reason.REJECTED, "unexpected filer response " + response.getResponseCase() + ", expected " + expected);
+        throw new FilerException(
+                Reason.REJECTED, "unexpected filer response " + response.getResponseCase() + ", expected " + expected);
     }
 
     private static void requireAccepted(EntryOutcome outcome) throws FilerException {
@@ -178,12 +179,14 @@ public final class Transaction {
      * complete.
      */
     public void put(String path, Entry entry) {
-        send(TransactionRequest.newBuilder().setPut(PlacedEntry.newBuilder().setPath(path).setEntry(entry)));
+        send(TransactionRequest.newBuilder()
+                .setPut(PlacedEntry.newBuilder().setPath(path).setEntry(entry)));
     }
 
     /** Like {@link #put}, but for incomplete data such as an upload part, which path rules do not protect. */
     public void putUnfinished(String path, Entry entry) {
-        send(TransactionRequest.newBuilder().setPut(PlacedEntry.newBuilder().setPath(path).setEntry(entry).setIsUnfinished(true)));
+        send(TransactionRequest.newBuilder()
+                .setPut(PlacedEntry.newBuilder().setPath(path).setEntry(entry).setIsUnfinished(true)));
     }
 
     /**
@@ -192,6 +195,7 @@ public final class Transaction {
      * @param keepsData whether to keep the data because another entry uses it
      */
     public void delete(String path, boolean keepsData) {
-        send(TransactionRequest.newBuilder().setRemove(EntryRemoval.newBuilder().setPath(path).setKeepsData(keepsData)));
+        send(TransactionRequest.newBuilder()
+                .setRemove(EntryRemoval.newBuilder().setPath(path).setKeepsData(keepsData)));
     }
 }

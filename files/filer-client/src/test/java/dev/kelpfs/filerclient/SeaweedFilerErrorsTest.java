@@ -40,7 +40,8 @@ class SeaweedFilerErrorsTest {
 
     private static final class FailingFiler extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         @Override
-        public void lookupDirectoryEntry(LookupDirectoryEntryRequest request, StreamObserver<LookupDirectoryEntryResponse> out) {
+        public void lookupDirectoryEntry(
+                LookupDirectoryEntryRequest request, StreamObserver<LookupDirectoryEntryResponse> out) {
             String message = request.getDirectory().equals("/broken")
                     ? "get /broken/" + request.getName() + ": connection reset"
                     : "filer: no entry is found in filer store";
@@ -51,14 +52,17 @@ class SeaweedFilerErrorsTest {
         public void deleteEntry(DeleteEntryRequest request, StreamObserver<DeleteEntryResponse> out) {
             String path = request.getDirectory() + "/" + request.getName();
             out.onNext(DeleteEntryResponse.newBuilder()
-                    .setError("delete directory " + path + ": fail to delete non-empty folder: " + path).build());
+                    .setError("delete directory " + path + ": fail to delete non-empty folder: " + path)
+                    .build());
             out.onCompleted();
         }
 
         @Override
         public void updateEntry(UpdateEntryRequest request, StreamObserver<UpdateEntryResponse> out) {
             String path = request.getDirectory() + "/" + request.getEntry().getName();
-            out.onError(Status.UNKNOWN.withDescription(path + ": existing entry is a directory").asException());
+            out.onError(Status.UNKNOWN
+                    .withDescription(path + ": existing entry is a directory")
+                    .asException());
         }
 
         @Override
@@ -70,7 +74,10 @@ class SeaweedFilerErrorsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        server = Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create()).addService(new FailingFiler()).build().start();
+        server = Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
+                .addService(new FailingFiler())
+                .build()
+                .start();
         client = FilerClient.connect(FilerClientOptions.of(new ServerAddress("127.0.0.1", 1, server.getPort())));
     }
 
@@ -81,16 +88,33 @@ class SeaweedFilerErrorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"plain", "not found", "already exists", "a: filer: no entry is found in filer store", "a: read only"})
+    @ValueSource(
+            strings = {
+                "plain",
+                "not found",
+                "already exists",
+                "a: filer: no entry is found in filer store",
+                "a: read only"
+            })
     void reasonDoesNotDependOnThePath(String name) throws IOException {
-        DeleteEntryRequest rmdir = DeleteEntryRequest.newBuilder().setDirectory("/d").setName(name).build();
-        UpdateEntryRequest update = UpdateEntryRequest.newBuilder().setDirectory("/d").setEntry(Entry.newBuilder().setName(name)).build();
+        DeleteEntryRequest rmdir =
+                DeleteEntryRequest.newBuilder().setDirectory("/d").setName(name).build();
+        UpdateEntryRequest update = UpdateEntryRequest.newBuilder()
+                .setDirectory("/d")
+                .setEntry(Entry.newBuilder().setName(name))
+                .build();
 
         assertThat(client.find("/d/" + name)).isEmpty();
-        assertThat(catchThrowableOfType(FilerException.class, () -> client.delete(rmdir)).reason()).isEqualTo(Reason.NOT_EMPTY);
-        assertThat(catchThrowableOfType(FilerException.class, () -> client.update(update)).reason()).isEqualTo(Reason.IS_DIRECTORY);
+        assertThat(catchThrowableOfType(FilerException.class, () -> client.delete(rmdir))
+                        .reason())
+                .isEqualTo(Reason.NOT_EMPTY);
+        assertThat(catchThrowableOfType(FilerException.class, () -> client.update(update))
+                        .reason())
+                .isEqualTo(Reason.IS_DIRECTORY);
         // A store failure must not be mistaken for a missing entry.
-        assertThat(catchThrowableOfType(FilerException.class, () -> client.find("/broken/" + name)).reason()).isEqualTo(Reason.REJECTED);
+        assertThat(catchThrowableOfType(FilerException.class, () -> client.find("/broken/" + name))
+                        .reason())
+                .isEqualTo(Reason.REJECTED);
     }
 
     @Test

@@ -40,10 +40,14 @@ public final class GroupedReads<K> {
          * one call.
          */
         final Semaphore wakeUps;
+
         Optional<byte[]> value = Optional.empty();
-        @Nullable IOException failure;
+
+        @Nullable
+        IOException failure;
         /** Whether a request has claimed this row. */
         volatile boolean isClaimed;
+
         volatile boolean done;
 
         PendingRead(K key, Semaphore wakeUps) {
@@ -116,7 +120,8 @@ public final class GroupedReads<K> {
 
     private void read(List<PendingRead<K>> group) {
         try {
-            List<Optional<byte[]>> values = request.read(group.stream().map(each -> each.key).toList());
+            List<Optional<byte[]>> values =
+                    request.read(group.stream().map(each -> each.key).toList());
             for (int i = 0; i < group.size(); i++) group.get(i).value = values.get(i);
         } catch (IOException failed) {
             group.forEach(each -> each.failure = failed);

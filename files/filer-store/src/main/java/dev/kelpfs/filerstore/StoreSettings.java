@@ -43,7 +43,10 @@ public record StoreSettings(String type, String section, Configuration configura
 
     /** Returns the trimmed values of an array, or an empty list if it is not set. */
     public List<String> texts(String name) {
-        return configuration.texts(key(name)).stream().map(String::strip).filter(value -> !value.isEmpty()).toList();
+        return configuration.texts(key(name)).stream()
+                .map(String::strip)
+                .filter(value -> !value.isEmpty())
+                .toList();
     }
 
     public boolean flag(String name, boolean defaultValue) throws ConfigurationException {
@@ -58,8 +61,8 @@ public record StoreSettings(String type, String section, Configuration configura
     public int integer(String name, int defaultValue, int min, int max) throws ConfigurationException {
         long value = configuration.integer(key(name), defaultValue);
         if (value >= min && value <= max) return (int) value;
-        throw new ConfigurationException(
-                key(name) + " must be between " + min + " and " + max + ", got " + value + " from " + configuration.origin(key(name)));
+        throw new ConfigurationException(key(name) + " must be between " + min + " and " + max + ", got " + value
+                + " from " + configuration.origin(key(name)));
     }
 
     /**
@@ -74,9 +77,16 @@ public record StoreSettings(String type, String section, Configuration configura
         variables.put(Configuration.variable("https.client.cert"), text(certificate, ""));
         variables.put(Configuration.variable("https.client.key"), text(privateKey, ""));
         try {
-            return new TlsSettings(Configuration.of(variables), files).outgoingHttp().tls().orElseThrow().context();
+            return new TlsSettings(Configuration.of(variables), files)
+                    .outgoingHttp()
+                    .tls()
+                    .orElseThrow()
+                    .context();
         } catch (ConfigurationException invalid) {
-            throw new ConfigurationException("cannot load the TLS files from " + key(authority) + ", " + key(certificate) + " and " + key(privateKey) + ": " + invalid.getMessage(), invalid);
+            throw new ConfigurationException(
+                    "cannot load the TLS files from " + key(authority) + ", " + key(certificate) + " and "
+                            + key(privateKey) + ": " + invalid.getMessage(),
+                    invalid);
         }
     }
 
@@ -84,6 +94,7 @@ public record StoreSettings(String type, String section, Configuration configura
     public void rejectUnsupported(String name, String reason) throws ConfigurationException {
         String value = text(name, "");
         if (value.isEmpty() || value.equalsIgnoreCase("false")) return;
-        throw new ConfigurationException(key(name) + ", set by " + configuration.origin(key(name)) + ", is not supported: " + reason);
+        throw new ConfigurationException(
+                key(name) + ", set by " + configuration.origin(key(name)) + ", is not supported: " + reason);
     }
 }

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 public record UnlistedDirectories(Set<String> paths) {
     public static UnlistedDirectories of(StoreSettings settings) {
         return new UnlistedDirectories(settings.texts("superLargeDirectories").stream()
-                .map(path -> path.endsWith("/") ? path.substring(0, path.length() - 1) : path).collect(Collectors.toUnmodifiableSet()));
+                .map(path -> path.endsWith("/") ? path.substring(0, path.length() - 1) : path)
+                .collect(Collectors.toUnmodifiableSet()));
     }
 
     public boolean contains(String directory) {
@@ -28,7 +29,9 @@ public record UnlistedDirectories(Set<String> paths) {
      */
     public void requireListable(String directory) throws IOException {
         if (!contains(directory)) return;
-        throw new ConflictingStateException(directory + " is in superLargeDirectories in filer.toml and has no listing, so it cannot be listed, renamed or" + " deleted; its files can still be read, written and deleted by name");
+        throw new ConflictingStateException(directory
+                + " is in superLargeDirectories in filer.toml and has no listing, so it cannot be listed, renamed or"
+                + " deleted; its files can still be read, written and deleted by name");
     }
 
     /**

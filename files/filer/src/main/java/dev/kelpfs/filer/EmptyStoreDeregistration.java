@@ -30,6 +30,7 @@ final class EmptyStoreDeregistration implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EmptyStoreDeregistration.class);
     /** A store with more entries than this is assumed to be in use. */
     private static final int MAX_ENTRIES = 1000;
+
     private static final int MAX_ATTEMPTS = 5;
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(50);
     private static final long RESPONSE_TIMEOUT_MILLIS = 500;
@@ -56,11 +57,17 @@ final class EmptyStoreDeregistration implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (mayHaveData()) return;
-        ForgetServerRequest request = ForgetServerRequest.newBuilder().setServer(Integer.toHexString(store)).setIsFiler(true).build();
+        ForgetServerRequest request = ForgetServerRequest.newBuilder()
+                .setServer(Integer.toHexString(store))
+                .setIsFiler(true)
+                .build();
         for (int attempt = 1; ; attempt++) {
             try {
-                masters.callLeader("deregistration of an unused metadata store", leader -> MastersGrpc.newBlockingStub(leader.getChannel())
-                        .withDeadlineAfter(RESPONSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).forgetServer(request));
+                masters.callLeader(
+                        "deregistration of an unused metadata store",
+                        leader -> MastersGrpc.newBlockingStub(leader.getChannel())
+                                .withDeadlineAfter(RESPONSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                                .forgetServer(request));
                 return;
             } catch (KelpException rejected) {
                 // The leader may not have noticed yet that this filer has disconnected.

@@ -26,11 +26,19 @@ import java.util.Optional;
  * @param remoteEndpoints which remote storage endpoints may be accessed
  */
 public record FilerConfig(
-        ServerSettings server, List<ServerAddress> masters, Optional<Path> store, Optional<DatabaseChoice> database, String group,
-        EntryPath buckets, DefaultPlacement placement, HttpSettings http, EndpointPolicy remoteEndpoints) {
+        ServerSettings server,
+        List<ServerAddress> masters,
+        Optional<Path> store,
+        Optional<DatabaseChoice> database,
+        String group,
+        EntryPath buckets,
+        DefaultPlacement placement,
+        HttpSettings http,
+        EndpointPolicy remoteEndpoints) {
     public FilerConfig {
         masters = List.copyOf(masters);
-        if (masters.isEmpty()) throw new IllegalArgumentException("a master address is required; specify one with -master");
+        if (masters.isEmpty())
+            throw new IllegalArgumentException("a master address is required; specify one with -master");
     }
 
     /** Returns settings with the defaults of {@code weed filer}. */
@@ -45,17 +53,42 @@ public record FilerConfig(
 
     private static FilerConfig of(ServerSettings server, List<ServerAddress> masters, Optional<Path> store) {
         return new FilerConfig(
-                server, masters, store, Optional.empty(), "", EntryPath.parse("/buckets"), DefaultPlacement.NONE, HttpSettings.DEFAULT,
+                server,
+                masters,
+                store,
+                Optional.empty(),
+                "",
+                EntryPath.parse("/buckets"),
+                DefaultPlacement.NONE,
+                HttpSettings.DEFAULT,
                 EndpointPolicy.CONFIGURED);
     }
 
     /** Returns a copy with different keys and white list. */
     public FilerConfig withSecurity(SecuritySettings changed) {
-        return new FilerConfig(server.withSecurity(changed), masters, store, database, group, buckets, placement, http, remoteEndpoints);
+        return new FilerConfig(
+                server.withSecurity(changed),
+                masters,
+                store,
+                database,
+                group,
+                buckets,
+                placement,
+                http,
+                remoteEndpoints);
     }
 
     public FilerConfig withListeners(Listeners changed) {
-        return new FilerConfig(server.withListeners(changed), masters, store, database, group, buckets, placement, http, remoteEndpoints);
+        return new FilerConfig(
+                server.withListeners(changed),
+                masters,
+                store,
+                database,
+                group,
+                buckets,
+                placement,
+                http,
+                remoteEndpoints);
     }
 
     /** Returns a copy with different HTTP settings. */
@@ -75,6 +108,7 @@ public record FilerConfig(
 
     /** Returns a copy that stores metadata in an external database. */
     public FilerConfig withDatabase(DatabaseChoice choice) {
-        return new FilerConfig(server, masters, store, Optional.of(choice), group, buckets, placement, http, remoteEndpoints);
+        return new FilerConfig(
+                server, masters, store, Optional.of(choice), group, buckets, placement, http, remoteEndpoints);
     }
 }

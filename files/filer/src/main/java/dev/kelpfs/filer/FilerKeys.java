@@ -20,13 +20,21 @@ public final class FilerKeys {
     private static final Set<String> FILER = Set.of("filer");
 
     public static final List<KnownKey> ALL = Stream.of(
-                    TlsSettings.keysOf("filer"), KnownKey.read("filer.options", "recursive_delete", "buckets_folder"),
-                    KnownKey.read("jwt.filer_signing", "key", "expires_after_seconds", "read.key", "read.expires_after_seconds"),
-                    KnownKey.read("cors.allowed_origins", "values"), KnownKey.read("filer.expose_directory_metadata", "enabled"),
+                    TlsSettings.keysOf("filer"),
+                    KnownKey.read("filer.options", "recursive_delete", "buckets_folder"),
+                    KnownKey.read(
+                            "jwt.filer_signing",
+                            "key",
+                            "expires_after_seconds",
+                            "read.key",
+                            "read.expires_after_seconds"),
+                    KnownKey.read("cors.allowed_origins", "values"),
+                    KnownKey.read("filer.expose_directory_metadata", "enabled"),
                     KnownKey.ignored(FILER, "https.filer", "disable_tls_verify_client_cert"),
                     KnownKey.ignored(FILER, "filer.options", "max_file_name_length", "s3.empty_folder_cleanup_delay"),
                     StoreSections.KEYS)
-            .flatMap(List::stream).toList();
+            .flatMap(List::stream)
+            .toList();
 
     private FilerKeys() {}
 
@@ -54,16 +62,30 @@ public final class FilerKeys {
         HttpSettings.Listing listing = http.listing();
         List<String> origins = configuration.texts("cors.allowed_origins.values");
         return new FilerConfig(
-                config.server(), config.masters(), config.store(), config.database(), config.group(),
-                EntryPath.parse(configuration.text("filer.options.buckets_folder", config.buckets().toString())), config.placement(),
+                config.server(),
+                config.masters(),
+                config.store(),
+                config.database(),
+                config.group(),
+                EntryPath.parse(configuration.text(
+                        "filer.options.buckets_folder", config.buckets().toString())),
+                config.placement(),
                 new HttpSettings(
-                        http.chunkBytes(), http.inlineBelowBytes(), http.encryptsData(), http.owner(),
-                        new HttpSettings.Listing(listing.limit(), listing.enabled(),
-                                configuration.flag("filer.expose_directory_metadata.enabled", listing.exposesMetadata()),
+                        http.chunkBytes(),
+                        http.inlineBelowBytes(),
+                        http.encryptsData(),
+                        http.owner(),
+                        new HttpSettings.Listing(
+                                listing.limit(),
+                                listing.enabled(),
+                                configuration.flag(
+                                        "filer.expose_directory_metadata.enabled", listing.exposesMetadata()),
                                 listing.deletesDirectories()),
                         configuration.flag("filer.options.recursive_delete", http.deletesRecursively()),
                         origins.isEmpty() ? http.allowedOrigins() : origins,
-                        http.readOnlyPort(), http.resumable(), http.transfers()),
+                        http.readOnlyPort(),
+                        http.resumable(),
+                        http.transfers()),
                 config.remoteEndpoints());
     }
 }

@@ -72,7 +72,7 @@ public final class FilerServer {
      *     nothing is left running
      */
     public static Server start(FilerConfig config, ServerEnvironment environment) throws IOException {
-        return start(config, environment, files -> { });
+        return start(config, environment, files -> {});
     }
 
     /**
@@ -80,7 +80,8 @@ public final class FilerServer {
      *
      * @param embedded receives the file access API before the ports are opened
      */
-    public static Server start(FilerConfig config, ServerEnvironment environment, Consumer<LocalFiles> embedded) throws IOException {
+    public static Server start(FilerConfig config, ServerEnvironment environment, Consumer<LocalFiles> embedded)
+            throws IOException {
         return start(config, environment, embedded, Optional.empty());
     }
 
@@ -90,83 +91,180 @@ public final class FilerServer {
      * @param volumes an in-process volume server of the same cluster, which must be stopped after the filer
      */
     public static Server start(
-            FilerConfig config, ServerEnvironment environment, Consumer<LocalFiles> embedded, Optional<Server> volumes) throws IOException {
+            FilerConfig config, ServerEnvironment environment, Consumer<LocalFiles> embedded, Optional<Server> volumes)
+            throws IOException {
         return Server.start("filer", config.server(), environment, server -> wire(config, server, embedded, volumes));
     }
 
-    private static void wire(FilerConfig config, ServerBuilder server, Consumer<LocalFiles> embedded, Optional<Server> volumes)
+    private static void wire(
+            FilerConfig config, ServerBuilder server, Consumer<LocalFiles> embedded, Optional<Server> volumes)
             throws IOException {
         ServerEnvironment environment = server.environment();
         BucketPaths buckets = new BucketPaths(config.buckets());
-        KelpClient client = server.addPart(KelpClient.connect(ClientOptions.of(config.masters())
-                .withChunksOf(0).withDeletedFiles().forServer()
-                .withTls(server.clientTls()),
+        KelpClient client = server.addPart(KelpClient.connect(
+                ClientOptions.of(config.masters())
+                        .withChunksOf(0)
+                        .withDeletedFiles()
+                        .forServer()
+                        .withTls(server.clientTls()),
                 id -> server.access().volumeReads().sign(id.toString())));
         client.follow();
         EntryStore store = server.addPart(StoreChoice.open(
-                config.store(), config.database(), environment.disk(), environment.clock(),
-                new StoreOwner(Optional.of(server.address()), environment.ticker(), environment.random(), environment.fatal())));
+                config.store(),
+                config.database(),
+                environment.disk(),
+                environment.clock(),
+                new StoreOwner(
+                        Optional.of(server.address()),
+                        environment.ticker(),
+                        environment.random(),
+                        environment.fatal())));
         ChangeLog log = ChangeLog.open(store, environment.clock(), environment.random());
         // Do not run right after startup: other filers may have been down too and still need the events.
         server.addPart(new PeriodicTask(
-                "change log retention", Thread.ofVirtual().name("kelp-filer-retention").factory(), environment.ticker(),
-                RETENTION_INTERVAL, () -> log.dropOlderThan(store.eventRetention())).start());
+                        "change log retention",
+                        Thread.ofVirtual().name("kelp-filer-retention").factory(),
+                        environment.ticker(),
+                        RETENTION_INTERVAL,
+                        () -> log.dropOlderThan(store.eventRetention()))
+                .start());
         PathRulesFile rules = new PathRulesFile();
-        KelpClient members = server.addPart(KelpClient.connect(ClientOptions.of(config.masters())
-                .withSingleAttempt().withTls(server.clientTls())));
+        KelpClient members = server.addPart(KelpClient.connect(
+                ClientOptions.of(config.masters()).withSingleAttempt().withTls(server.clientTls())));
         Optional<LocalVolumes> local = volumes.flatMap(LocalVolumes::of);
         FileIdLeases leases = server.addPart(new FileIdLeases(client, log, environment.ticker(), environment.random()));
         PeerClient connections = server.addPart(new PeerClient(
-                environment.http(), environment.ticker(), NO_MESSAGES, environment.tls().outgoing()));
+                environment.http(),
+                environment.ticker(),
+                NO_MESSAGES,
+                environment.tls().outgoing()));
         ChunkStore chunks = new RecordedChunkStore(
-                new ClusterChunkStore(client), local,
-                new PeerVolumes(client, connections, server.access(), environment.ticker()), leases, log);
+                new ClusterChunkStore(client),
+                local,
+                new PeerVolumes(client, connections, server.access(), environment.ticker()),
+                leases,
+                log);
         PathPlacement placement = new PathPlacement(rules, buckets::of, config.placement());
         Namespace namespace = server.addPart(Namespace.open(
-                store, log, environment.clock(), buckets, rules,
-                new ClusterData(members, config.group(), log.signature(), config.placement().collection(), chunks, placement)));
+                store,
+                log,
+                environment.clock(),
+                buckets,
+                rules,
+                new ClusterData(
+                        members,
+                        config.group(),
+                        log.signature(),
+                        config.placement().collection(),
+                        chunks,
+                        placement)));
         // Several filers can share a database.
-        if (config.database().isEmpty()) server.addPart(new EmptyStoreDeregistration(namespace, members, log.signature(), environment.ticker()));
+        if (config.database().isEmpty())
+            server.addPart(new EmptyStoreDeregistration(namespace, members, log.signature(), environment.ticker()));
         ChunkMemory memory = new ChunkMemory(CHUNK_MEMORY_BYTES);
         ChunkReader reader = new ChunkReader(chunks, memory, server.threads());
         server.addPart(rules).follow(namespace, log, reader);
         ChunkWriter writer = new ChunkWriter(chunks, memory, server.threads(), new SecureRandom());
         ChunkManifests manifests = new ChunkManifests(chunks);
-        FileWriter files = new FileWriter(writer, namespace, placement, config.http().files(), environment.clock());
+        FileWriter files =
+                new FileWriter(writer, namespace, placement, config.http().files(), environment.clock());
         RemoteFiles remote = server.addPart(RemoteFiles.follow(
-                namespace, log, new RemoteFiles.StoreContext(files, reader, config.http().chunkBytes(), environment.clock(), server.threads()),
+                namespace,
+                log,
+                new RemoteFiles.StoreContext(
+                        files, reader, config.http().chunkBytes(), environment.clock(), server.threads()),
                 config.remoteEndpoints()));
-        ManifestWriter manifestWriter = new ManifestWriter(namespace, writer, placement, config.http().encryptsData());
-        KnownFilers knownFilers = KnownFilers.open(store, log, environment.ticker(), !config.group().isEmpty());
+        ManifestWriter manifestWriter =
+                new ManifestWriter(namespace, writer, placement, config.http().encryptsData());
+        KnownFilers knownFilers = KnownFilers.open(
+                store, log, environment.ticker(), !config.group().isEmpty());
         server.addPart(DataDeletions.start(
-                store, namespace, log, knownFilers, client, local, manifests, reader.reads(), config.buckets(), environment.ticker()));
+                store,
+                namespace,
+                log,
+                knownFilers,
+                client,
+                local,
+                manifests,
+                reader.reads(),
+                config.buckets(),
+                environment.ticker()));
         ChunkProxy proxy = server.addPart(new ChunkProxy(
-                client, server.access(), connections, environment.tls().outgoing(), new UnresponsiveServers(environment.ticker())));
+                client,
+                server.access(),
+                connections,
+                environment.tls().outgoing(),
+                new UnresponsiveServers(environment.ticker())));
         ClusterReadiness readiness = new ClusterReadiness(members, server.channels(), environment.ticker());
         FilerRoutes.Parts parts = new FilerRoutes.Parts(
-                readiness, namespace, files, reader, local, remote, manifests, manifestWriter, proxy, rules, buckets, config.http(),
-                server.access(), environment.clock(), environment.ticker(), environment.random());
+                readiness,
+                namespace,
+                files,
+                reader,
+                local,
+                remote,
+                manifests,
+                manifestWriter,
+                proxy,
+                rules,
+                buckets,
+                config.http(),
+                server.access(),
+                environment.clock(),
+                environment.ticker(),
+                environment.random());
         RequestMetrics metrics = new RequestMetrics(environment.metrics(), "SeaweedFS_filer_");
         server.http(FilerRoutes.of(parts), options -> FilerRoutes.decorate(options, config.http(), metrics));
-        config.http().readOnlyPort().ifPresent(port -> server.http(
-                "readonly", port, FilerRoutes.readOnly(parts), options -> FilerRoutes.decorate(options, config.http(), metrics)));
+        config.http()
+                .readOnlyPort()
+                .ifPresent(port -> server.http(
+                        "readonly",
+                        port,
+                        FilerRoutes.readOnly(parts),
+                        options -> FilerRoutes.decorate(options, config.http(), metrics)));
         AtomicBoolean isStopping = new AtomicBoolean();
         FilerService.Parts service = new FilerService.Parts(
-                store, log, namespace, manifestWriter, new NamedLocks(store, log, environment.clock(), environment.random()), client, rules,
-                remote, config.placement(), config.http().listing().limit(), configurationResponse(config),
-                () -> server.address().toString(), environment.clock(), environment.ticker(), server.threads(), isStopping::get);
+                store,
+                log,
+                namespace,
+                manifestWriter,
+                new NamedLocks(store, log, environment.clock(), environment.random()),
+                client,
+                rules,
+                remote,
+                config.placement(),
+                config.http().listing().limit(),
+                configurationResponse(config),
+                () -> server.address().toString(),
+                environment.clock(),
+                environment.ticker(),
+                server.threads(),
+                isStopping::get);
         server.grpc(FilerService.of(service));
         EntriesService entries = new EntriesService(service, files);
         EntryStreams streams = new EntryStreams(entries);
         server.grpc(() -> ServerInterceptors.intercept(entries, new ResponseTrailers()));
         server.grpc(streams);
         Replication replication = new Replication(
-                new Replication.Parts(namespace, log, store, knownFilers, server.channels(), environment.ticker()), members, config.group());
+                new Replication.Parts(namespace, log, store, knownFilers, server.channels(), environment.ticker()),
+                members,
+                config.group());
         server.grpc(new ReplicationCalls(
-                new StateStream.Source(namespace, log, store, knownFilers, environment.ticker()), replication, server.threads()));
+                new StateStream.Source(namespace, log, store, knownFilers, environment.ticker()),
+                replication,
+                server.threads()));
         replication.catchUp();
         embedded.accept(new LocalFiles(
-                namespace, log, reader, local, remote, files, manifestWriter, config.buckets(), config.masters(), readiness));
+                namespace,
+                log,
+                reader,
+                local,
+                remote,
+                files,
+                manifestWriter,
+                config.buckets(),
+                config.masters(),
+                readiness));
         ServerAddress self = server.listen();
         server.addPart(streams);
         // Closed before the port, whose shutdown waits several seconds for open-ended streams.
@@ -180,10 +278,15 @@ public final class FilerServer {
 
     private static GetFilerConfigurationResponse configurationResponse(FilerConfig config) {
         GetFilerConfigurationResponse.Builder response = GetFilerConfigurationResponse.newBuilder()
-                .setCollection(config.placement().collection()).setReplication(config.placement().replication())
-                .setMaxMb(config.http().chunkBytes() >> 20).setCipher(config.http().encryptsData())
+                .setCollection(config.placement().collection())
+                .setReplication(config.placement().replication())
+                .setMaxMb(config.http().chunkBytes() >> 20)
+                .setCipher(config.http().encryptsData())
                 .setDirBuckets(config.buckets().toString())
-                .setVersion(KelpVersion.full()).setFilerGroup(config.group()).setMajorVersion(MAJOR).setMinorVersion(MINOR);
+                .setVersion(KelpVersion.full())
+                .setFilerGroup(config.group())
+                .setMajorVersion(MAJOR)
+                .setMinorVersion(MINOR);
         config.masters().forEach(master -> response.addMasters(master.toString()));
         return response.build();
     }

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.chunks.ChunkReader;
 import dev.kelpfs.chunks.EntryContent;
-import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
@@ -28,13 +28,15 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
     private static final int MAX_BYTES = 8 << 20;
     /** How long startup waits for the volume servers that hold the file. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(5);
+
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private volatile Optional<PathRules> loaded = Optional.empty();
     /** Whether requests may arrive. Nothing the filer does before that needs the rules. */
     private volatile boolean isServing;
-    private Thread thread = Thread.ofVirtual().unstarted(() -> { });
+
+    private Thread thread = Thread.ofVirtual().unstarted(() -> {});
 
     @Override
     public PathRules get() {

@@ -22,7 +22,12 @@ final class StoreChoice {
      * @param embedded the embedded store's directory, used if no database is configured; if neither is set, metadata is
      *     kept in memory
      */
-    static EntryStore open(Optional<Path> embedded, Optional<DatabaseChoice> database, Disk disk, InstantSource clock, StoreOwner owner)
+    static EntryStore open(
+            Optional<Path> embedded,
+            Optional<DatabaseChoice> database,
+            Disk disk,
+            InstantSource clock,
+            StoreOwner owner)
             throws IOException {
         if (database.isPresent()) return ExternalStore.open(database.get(), clock, owner);
         if (embedded.isEmpty()) return new MemoryStore();

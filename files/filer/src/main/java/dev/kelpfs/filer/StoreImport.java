@@ -36,7 +36,8 @@ public final class StoreImport {
      */
     public static Result run(Path from, Path store, Disk disk, LongConsumer progress) throws IOException {
         if (disk.isDirectory(store)) {
-            throw new IOException(store + " already contains filer metadata; if it is no longer needed, move it aside and try again");
+            throw new IOException(
+                    store + " already contains filer metadata; if it is no longer needed, move it aside and try again");
         }
         Path work = store.resolveSibling(store.getFileName() + ".import");
         disk.deleteTree(work);
@@ -74,7 +75,8 @@ public final class StoreImport {
         for (String part : disk.list(directory)) {
             Path database = directory.resolve(part);
             if (!disk.exists(database.resolve("CURRENT"))) continue;
-            for (String file : disk.list(database)) sizes.put(database.resolve(file), disk.size(database.resolve(file)));
+            for (String file : disk.list(database))
+                sizes.put(database.resolve(file), disk.size(database.resolve(file)));
         }
         return sizes;
     }

@@ -3,13 +3,13 @@ package dev.kelpfs.filer;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.filesystem.data.KnownFilers;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.namespace.BucketPaths;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.filer.replication.MetadataCopy;
 import dev.kelpfs.filer.replication.Replication;
+import dev.kelpfs.filesystem.data.KnownFilers;
+import dev.kelpfs.namespace.BucketPaths;
+import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.external.DatabaseChoice;
@@ -44,7 +44,8 @@ public final class StoreMigration implements AutoCloseable {
      *
      * @param random must be cryptographically strong and thread-safe
      */
-    public record Environment(Disk disk, InstantSource clock, Ticker ticker, RandomGenerator random, RpcChannels channels) {}
+    public record Environment(
+            Disk disk, InstantSource clock, Ticker ticker, RandomGenerator random, RpcChannels channels) {}
 
     /**
      * Opens the new store.
@@ -53,14 +54,18 @@ public final class StoreMigration implements AutoCloseable {
      */
     public static StoreMigration open(ServerAddress filer, Target target, Environment environment) throws IOException {
         EntryStore store = StoreChoice.open(
-                Optional.of(target.directory), target.database, environment.disk, environment.clock,
+                Optional.of(target.directory),
+                target.database,
+                environment.disk,
+                environment.clock,
                 new StoreOwner(environment.ticker, environment.random));
         try {
             ChangeLog log = ChangeLog.open(store, environment.clock, environment.random);
             Namespace namespace = Namespace.open(
                     store, log, environment.clock, new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
             KnownFilers knownFilers = KnownFilers.open(store, log, environment.ticker, false);
-            Replication.Parts parts = new Replication.Parts(namespace, log, store, knownFilers, environment.channels, environment.ticker);
+            Replication.Parts parts =
+                    new Replication.Parts(namespace, log, store, knownFilers, environment.channels, environment.ticker);
             return new StoreMigration(store, namespace, new MetadataCopy(filer, parts));
         } catch (IOException | RuntimeException failed) {
             store.close();

@@ -10,12 +10,12 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
-import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.testkit.Await;
@@ -41,9 +41,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -110,24 +110,34 @@ class FilerClientIT {
 
         Entry entry = filer.find("/data/large").orElseThrow();
         assertThat(entry.getChunksCount()).isGreaterThan(1);
-        try (InputStream all = filer.data().open(entry); InputStream part = filer.data().open(entry, (4 << 20) - 3, 6)) {
+        try (InputStream all = filer.data().open(entry);
+                InputStream part = filer.data().open(entry, (4 << 20) - 3, 6)) {
             assertThat(all.readAllBytes()).isEqualTo(content);
             assertThat(part.readAllBytes()).isEqualTo(Arrays.copyOfRange(content, (4 << 20) - 3, (4 << 20) + 3));
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"not found", "already exists", "no entry is found", "read only", "is not empty", "name too long"})
+    @ValueSource(
+            strings = {"not found", "already exists", "no entry is found", "read only", "is not empty", "name too long"
+            })
     void errorReasonDoesNotDependOnThePath(String name) throws IOException {
         String directory = "/misleading/" + name;
         store(directory + "/file", "data");
-        DeleteEntryRequest rmdir = DeleteEntryRequest.newBuilder().setDirectory("/misleading").setName(name).build();
+        DeleteEntryRequest rmdir = DeleteEntryRequest.newBuilder()
+                .setDirectory("/misleading")
+                .setName(name)
+                .build();
 
         assertThat(reasonOf(() -> filer.delete(rmdir))).isEqualTo(Reason.NOT_EMPTY);
-        assertThat(reasonOf(() -> filer.rename(directory + "/missing", directory + "/other"))).isEqualTo(Reason.NOT_FOUND);
-        assertThat(reasonOf(() -> filer.rename(directory + "/file", "/misleading"))).isEqualTo(Reason.IS_DIRECTORY);
-        assertThat(reasonOf(() -> filer.rename(directory, directory + "/below"))).isEqualTo(Reason.REJECTED);
-        assertThat(reasonOf(() -> filer.find(directory + "/" + "n".repeat(5000)))).isEqualTo(Reason.NAME_TOO_LONG);
+        assertThat(reasonOf(() -> filer.rename(directory + "/missing", directory + "/other")))
+                .isEqualTo(Reason.NOT_FOUND);
+        assertThat(reasonOf(() -> filer.rename(directory + "/file", "/misleading")))
+                .isEqualTo(Reason.IS_DIRECTORY);
+        assertThat(reasonOf(() -> filer.rename(directory, directory + "/below")))
+                .isEqualTo(Reason.REJECTED);
+        assertThat(reasonOf(() -> filer.find(directory + "/" + "n".repeat(5000))))
+                .isEqualTo(Reason.NAME_TOO_LONG);
     }
 
     @Test
@@ -141,7 +151,11 @@ class FilerClientIT {
         assertThat(filer.find("/pages")).isEmpty();
         assertThat(read("/renamed/b2")).isEqualTo("b2");
 
-        DeleteEntryRequest renamed = DeleteEntryRequest.newBuilder().setDirectory("/").setName("renamed").setIsDeleteData(true).build();
+        DeleteEntryRequest renamed = DeleteEntryRequest.newBuilder()
+                .setDirectory("/")
+                .setName("renamed")
+                .setIsDeleteData(true)
+                .build();
         assertThat(reasonOf(() -> filer.delete(renamed))).isEqualTo(Reason.NOT_EMPTY);
         filer.delete(renamed.toBuilder().setIsRecursive(true).build());
         assertThat(filer.find("/renamed/a")).isEmpty();
@@ -154,34 +168,53 @@ class FilerClientIT {
     @Test
     void listsImplicitParentDirectories() throws IOException {
         CreateEntryRequest alone = CreateEntryRequest.newBuilder()
-                .setDirectory("/alone/a/b").setEntry(Entry.newBuilder().setName("f")).setSkipCheckParentDirectory(true).build();
+                .setDirectory("/alone/a/b")
+                .setEntry(Entry.newBuilder().setName("f"))
+                .setSkipCheckParentDirectory(true)
+                .build();
         filer.create(alone);
         assertThat(filer.list("/alone", "", "", 9)).extracting(Entry::getName).containsExactly("a");
         assertThat(filer.list("/alone/a", "", "", 9)).extracting(Entry::getName).containsExactly("b");
 
-        assertThat(filer.find("/alone/a")).as("the writer expects to create the directory itself").isEmpty();
-        Entry directory = Entry.newBuilder().setName("a").setIsDirectory(true)
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0700)).build();
-        CreateEntryRequest mkdir = CreateEntryRequest.newBuilder().setDirectory("/alone").setEntry(directory).setOExcl(true).build();
+        assertThat(filer.find("/alone/a"))
+                .as("the writer expects to create the directory itself")
+                .isEmpty();
+        Entry directory = Entry.newBuilder()
+                .setName("a")
+                .setIsDirectory(true)
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0700))
+                .build();
+        CreateEntryRequest mkdir = CreateEntryRequest.newBuilder()
+                .setDirectory("/alone")
+                .setEntry(directory)
+                .setOExcl(true)
+                .build();
         filer.create(mkdir);
-        assertThat(filer.find("/alone/a").orElseThrow().getAttributes().getFileMode()).isEqualTo(EntryMode.DIRECTORY | 0700);
+        assertThat(filer.find("/alone/a").orElseThrow().getAttributes().getFileMode())
+                .isEqualTo(EntryMode.DIRECTORY | 0700);
         assertThat(reasonOf(() -> filer.create(mkdir))).isEqualTo(Reason.ALREADY_EXISTS);
 
         filer.rename("/alone/a/b", "/alone/moved");
         assertThat(filer.find("/alone/moved")).isPresent();
         filer.create(alone);
         store("/alone/a/b/g", "x");
-        assertThat(filer.find("/alone/a/b")).as("a regular write creates the directory").isPresent();
+        assertThat(filer.find("/alone/a/b"))
+                .as("a regular write creates the directory")
+                .isPresent();
     }
 
     @Test
     void errorsCarryReason() throws IOException {
         store("/reasons/file", "x");
         CreateEntryRequest again = CreateEntryRequest.newBuilder()
-                .setDirectory("/reasons").setEntry(Entry.newBuilder().setName("file")).setOExcl(true).build();
+                .setDirectory("/reasons")
+                .setEntry(Entry.newBuilder().setName("file"))
+                .setOExcl(true)
+                .build();
 
         assertThat(reasonOf(() -> filer.create(again))).isEqualTo(Reason.ALREADY_EXISTS);
-        assertThat(reasonOf(() -> filer.rename("/reasons/none", "/reasons/other"))).isEqualTo(Reason.NOT_FOUND);
+        assertThat(reasonOf(() -> filer.rename("/reasons/none", "/reasons/other")))
+                .isEqualTo(Reason.NOT_FOUND);
         assertThat(read("/reasons/file")).isEqualTo("x");
     }
 
@@ -189,13 +222,26 @@ class FilerClientIT {
     void followsChangesFromTimestamp() throws IOException {
         store("/followed/before", "1");
         long start = filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory("/followed").setEntry(Entry.newBuilder().setName("mark")).build()).getMetadataEvent().getTsNs();
+                        .setDirectory("/followed")
+                        .setEntry(Entry.newBuilder().setName("mark"))
+                        .build())
+                .getMetadataEvent()
+                .getTsNs();
         store("/followed/after", "2");
 
         SubscribeMetadataRequest request = SubscribeMetadataRequest.newBuilder()
-                .setClientName("test").setClientId(7).setPathPrefix("/followed/").setSinceNs(start).build();
+                .setClientName("test")
+                .setClientId(7)
+                .setPathPrefix("/followed/")
+                .setSinceNs(start)
+                .build();
         try (ChangeStream changes = filer.follow(request)) {
-            assertThat(changes.next().orElseThrow().getEventNotification().getNewEntry().getName()).isEqualTo("after");
+            assertThat(changes.next()
+                            .orElseThrow()
+                            .getEventNotification()
+                            .getNewEntry()
+                            .getName())
+                    .isEqualTo("after");
         }
     }
 
@@ -203,10 +249,17 @@ class FilerClientIT {
     @Test
     void shutdownEndsEventStreams() throws IOException {
         Server stopping = cluster.filer("stopping", UnaryOperator.identity());
-        try (FilerClient client = FilerClient.connect(FilerClientOptions.of(stopping.address()).withRetryTimeout(Duration.ZERO));
+        try (FilerClient client = FilerClient.connect(
+                        FilerClientOptions.of(stopping.address()).withRetryTimeout(Duration.ZERO));
                 ChangeStream changes = client.follow(SubscribeMetadataRequest.newBuilder()
-                        .setClientName("test").setPathPrefix("/").setSinceNs(client.latestChangeNanos()).build())) {
-            client.create(CreateEntryRequest.newBuilder().setDirectory("/").setEntry(Entry.newBuilder().setName("mark")).build());
+                        .setClientName("test")
+                        .setPathPrefix("/")
+                        .setSinceNs(client.latestChangeNanos())
+                        .build())) {
+            client.create(CreateEntryRequest.newBuilder()
+                    .setDirectory("/")
+                    .setEntry(Entry.newBuilder().setName("mark"))
+                    .build());
             assertThat(changes.next()).isPresent();
             stopping.close();
             assertThatThrownBy(changes::next).hasMessageContaining("filer is shutting down");
@@ -218,9 +271,12 @@ class FilerClientIT {
         for (String path : List.of("a/b/c", "a/d", "e/f")) store("/levels/" + path, "1");
         List<String> names = new ArrayList<>();
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty())) {
-            SeaweedFilerGrpc.newBlockingStub(channels.to(server.address())).withDeadlineAfter(60, TimeUnit.SECONDS)
+            SeaweedFilerGrpc.newBlockingStub(channels.to(server.address()))
+                    .withDeadlineAfter(60, TimeUnit.SECONDS)
                     .traverseBfsMetadata(TraverseBfsMetadataRequest.newBuilder()
-                            .setDirectory("/levels").addExcludedPrefixes("/levels/e/f").build())
+                            .setDirectory("/levels")
+                            .addExcludedPrefixes("/levels/e/f")
+                            .build())
                     .forEachRemaining(response -> names.add(response.getEntry().getName()));
         }
         assertThat(names).containsExactly("levels", "a", "e", "b", "d", "c");
@@ -231,13 +287,20 @@ class FilerClientIT {
         Entry file = store("/read/file", "1");
         long stored = TimeUnit.SECONDS.toNanos(file.getAttributes().getMtime());
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty())) {
-            var calls = SeaweedFilerGrpc.newBlockingStub(channels.to(server.address())).withDeadlineAfter(60, TimeUnit.SECONDS);
-            TouchAccessTimeRequest read = TouchAccessTimeRequest.newBuilder().setDirectory("/read").setName("file").build();
+            var calls = SeaweedFilerGrpc.newBlockingStub(channels.to(server.address()))
+                    .withDeadlineAfter(60, TimeUnit.SECONDS);
+            TouchAccessTimeRequest read = TouchAccessTimeRequest.newBuilder()
+                    .setDirectory("/read")
+                    .setName("file")
+                    .build();
             assertThat(calls.touchAccessTime(read).getPersistedAtimeNs()).isGreaterThan(stored);
-            assertThat(calls.touchAccessTime(read.toBuilder().setName("missing").build()).getUpdated()).isFalse();
+            assertThat(calls.touchAccessTime(read.toBuilder().setName("missing").build())
+                            .getUpdated())
+                    .isFalse();
             assertThat(calls.touchAccessTime(read).getUpdated()).isFalse();
         }
-        assertThat(filer.find("/read/file").orElseThrow().getAttributes().getAtimeNs()).isPositive();
+        assertThat(filer.find("/read/file").orElseThrow().getAttributes().getAtimeNs())
+                .isPositive();
         assertThat(read("/read/file")).isEqualTo("1");
     }
 
@@ -249,28 +312,50 @@ class FilerClientIT {
     void hardLinksShareDataUntilLastIsDeleted() throws Exception {
         store("/links/one", "old");
         Entry shared = filer.find("/links/one").orElseThrow().toBuilder()
-                .setHardLinkId(ByteString.copyFrom(new Seed(3).bytes(17))).setHardLinkCounter(2).build();
-        filer.update(UpdateEntryRequest.newBuilder().setDirectory("/links").setEntry(shared).build());
+                .setHardLinkId(ByteString.copyFrom(new Seed(3).bytes(17)))
+                .setHardLinkCounter(2)
+                .build();
+        filer.update(UpdateEntryRequest.newBuilder()
+                .setDirectory("/links")
+                .setEntry(shared)
+                .build());
         filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory("/links").setEntry(shared.toBuilder().setName("two")).setSkipCheckParentDirectory(true).build());
+                .setDirectory("/links")
+                .setEntry(shared.toBuilder().setName("two"))
+                .setSkipCheckParentDirectory(true)
+                .build());
         FileId first = FileId.parse(shared.getChunks(0).getFileId());
-        assertThatThrownBy(() -> filer.putValue(shared.getHardLinkId(), ByteString.EMPTY)).as("hard link records are not writable through the KV API")
+        assertThatThrownBy(() -> filer.putValue(shared.getHardLinkId(), ByteString.EMPTY))
+                .as("hard link records are not writable through the KV API")
                 .hasMessageContaining("hard_link_id");
 
         FileChunk data = filer.data().write("/links/two", "newer".getBytes(UTF_8), 0, Placement.DEFAULT, false);
         Entry changed = filer.find("/links/two").orElseThrow();
-        filer.create(CreateEntryRequest.newBuilder().setDirectory("/links").setEntry(changed.toBuilder().clearChunks().addChunks(data)
-                .setAttributes(changed.getAttributes().toBuilder().setFileSize(5).setFileMode(0600))).build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/links")
+                .setEntry(changed.toBuilder()
+                        .clearChunks()
+                        .addChunks(data)
+                        .setAttributes(changed.getAttributes().toBuilder()
+                                .setFileSize(5)
+                                .setFileMode(0600)))
+                .build());
         assertThat(read("/links/one")).isEqualTo("newer");
-        assertThat(filer.find("/links/one").orElseThrow().getAttributes().getFileMode()).isEqualTo(0600);
+        assertThat(filer.find("/links/one").orElseThrow().getAttributes().getFileMode())
+                .isEqualTo(0600);
         Await.until("replaced data is deleted", TIMEOUT, () -> isDeleted(first));
 
         store("/links/other", "x");
         filer.rename("/links/other", "/links/one");
         filer.rename("/links/two", "/links/three");
         assertThat(read("/links/one") + read("/links/three")).isEqualTo("xnewer");
-        assertThat(filer.find("/links/three").orElseThrow().getHardLinkCounter()).isOne();
-        filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/links").setName("three").setIsDeleteData(true).build());
+        assertThat(filer.find("/links/three").orElseThrow().getHardLinkCounter())
+                .isOne();
+        filer.delete(DeleteEntryRequest.newBuilder()
+                .setDirectory("/links")
+                .setName("three")
+                .setIsDeleteData(true)
+                .build());
         Await.until("data is deleted with the last link", TIMEOUT, () -> isDeleted(FileId.parse(data.getFileId())));
     }
 
@@ -283,10 +368,19 @@ class FilerClientIT {
     @Test
     void storesSymlinkWithoutFollowingIt() throws IOException {
         store("/symbolic/target/file", "x");
-        Entry link = Entry.newBuilder().setName("link").setAttributes(FuseAttributes.newBuilder()
-                .setFileMode(EntryMode.SYMLINK | 0777).setSymlinkTarget("target").setMtime(5).setCrtime(5)).build();
+        Entry link = Entry.newBuilder()
+                .setName("link")
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(EntryMode.SYMLINK | 0777)
+                        .setSymlinkTarget("target")
+                        .setMtime(5)
+                        .setCrtime(5))
+                .build();
         filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory("/symbolic").setEntry(link).setSkipCheckParentDirectory(true).build());
+                .setDirectory("/symbolic")
+                .setEntry(link)
+                .setSkipCheckParentDirectory(true)
+                .build());
         filer.rename("/symbolic/link", "/symbolic/moved");
         FuseAttributes moved = filer.find("/symbolic/moved").orElseThrow().getAttributes();
         assertThat(moved.getCtime()).as("a rename updates ctime").isGreaterThan(5);
@@ -294,17 +388,30 @@ class FilerClientIT {
                 .isEqualTo(link.getAttributes().toBuilder().setAtime(5).build());
         assertThat(filer.find("/symbolic/moved/file")).isEmpty();
         filer.delete(DeleteEntryRequest.newBuilder()
-                .setDirectory("/symbolic").setName("moved").setIsDeleteData(true).setIsRecursive(true).build());
+                .setDirectory("/symbolic")
+                .setName("moved")
+                .setIsDeleteData(true)
+                .setIsRecursive(true)
+                .build());
         assertThat(read("/symbolic/target/file")).isEqualTo("x");
     }
 
     /** Regression test: a remote-only file has no chunks, so it used to read as all zeros. */
     @Test
     void remoteOnlyFileIsNotReadAsZeros() throws IOException {
-        filer.create(CreateEntryRequest.newBuilder().setDirectory("/elsewhere").setEntry(Entry.newBuilder().setName("f").setRemoteEntry(
-                RemoteEntry.newBuilder().setStorageName("cloud").setRemoteSize(100).setRemoteMtime(1_700_000_000))).build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/elsewhere")
+                .setEntry(Entry.newBuilder()
+                        .setName("f")
+                        .setRemoteEntry(RemoteEntry.newBuilder()
+                                .setStorageName("cloud")
+                                .setRemoteSize(100)
+                                .setRemoteMtime(1_700_000_000)))
+                .build());
         Entry file = filer.find("/elsewhere/f").orElseThrow();
-        assertThatThrownBy(() -> filer.data().open(file)).hasMessageContaining("remote storage cloud").hasMessageContaining("remote.cache");
+        assertThatThrownBy(() -> filer.data().open(file))
+                .hasMessageContaining("remote storage cloud")
+                .hasMessageContaining("remote.cache");
         assertThatThrownBy(() -> filer.withContent("/elsewhere/f", file)).hasMessageContaining("remote.mount");
     }
 
@@ -321,13 +428,17 @@ class FilerClientIT {
     @Test
     void failsOverToNextFiler() throws IOException {
         ServerAddress unreachable = new ServerAddress("127.0.0.1", 1, 1);
-        FilerClientOptions both = FilerClientOptions.of(unreachable, server.address()).withRetryTimeout(Duration.ZERO);
+        FilerClientOptions both =
+                FilerClientOptions.of(unreachable, server.address()).withRetryTimeout(Duration.ZERO);
         try (FilerClient client = FilerClient.connect(both)) {
             assertThat(client.find("/")).isPresent();
         }
-        try (FilerClient client = FilerClient.connect(FilerClientOptions.of(unreachable).withRetryTimeout(Duration.ZERO))) {
-            assertThatThrownBy(() -> client.find("/")).isInstanceOf(FilerException.class)
-                    .hasMessageContaining(unreachable.toString()).hasMessageContaining("refused");
+        try (FilerClient client =
+                FilerClient.connect(FilerClientOptions.of(unreachable).withRetryTimeout(Duration.ZERO))) {
+            assertThatThrownBy(() -> client.find("/"))
+                    .isInstanceOf(FilerException.class)
+                    .hasMessageContaining(unreachable.toString())
+                    .hasMessageContaining("refused");
         }
     }
 
@@ -340,17 +451,25 @@ class FilerClientIT {
                     @Override
                     public void createEntry(CreateEntryRequest request, StreamObserver<CreateEntryResponse> response) {
                         if (attempts.incrementAndGet() == 1) {
-                            response.onError(Status.UNAVAILABLE.withDescription("the response was lost").asRuntimeException());
+                            response.onError(Status.UNAVAILABLE
+                                    .withDescription("the response was lost")
+                                    .asRuntimeException());
                             return;
                         }
-                        response.onNext(CreateEntryResponse.newBuilder().setError("operation not permitted").build());
+                        response.onNext(CreateEntryResponse.newBuilder()
+                                .setError("operation not permitted")
+                                .build());
                         response.onCompleted();
                     }
-                }).build().start();
+                })
+                .build()
+                .start();
         ServerAddress address = new ServerAddress("127.0.0.1", 1, lossyServer.getPort());
         try (FilerClient client = FilerClient.connect(FilerClientOptions.of(address))) {
             CreateEntryRequest file = CreateEntryRequest.newBuilder()
-                    .setDirectory("/rules").setEntry(Entry.newBuilder().setName("f")).build();
+                    .setDirectory("/rules")
+                    .setEntry(Entry.newBuilder().setName("f"))
+                    .build();
             for (boolean isCertain : List.of(false, true)) {
                 assertThatThrownBy(() -> client.create(file)).isInstanceOfSatisfying(FilerException.class, rejected -> {
                     assertThat(rejected.reason()).isEqualTo(Reason.WRITE_ONCE);

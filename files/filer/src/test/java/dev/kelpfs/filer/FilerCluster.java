@@ -92,7 +92,8 @@ public final class FilerCluster implements AutoCloseable {
 
     /** Like {@link #filer}, but the filer reaches the volume server over HTTP, as a standalone filer process does. */
     public Server standaloneFiler(String name, UnaryOperator<FilerConfig> changes) throws IOException {
-        return cluster.add(factory(name, changes).withoutLocalVolumes(), runtime::environment).server();
+        return cluster.add(factory(name, changes).withoutLocalVolumes(), runtime::environment)
+                .server();
     }
 
     private ServerFactory factory(String name, UnaryOperator<FilerConfig> changes) {
@@ -122,10 +123,17 @@ public final class FilerCluster implements AutoCloseable {
      * Sets the path rules over gRPC, as {@code fs.configure} does, because their directory is not accessible over HTTP.
      */
     public void setRules(Server filer, String rules) {
-        Entry file = Entry.newBuilder().setName("filer.conf").setContent(ByteString.copyFromUtf8(rules))
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length())).build();
+        Entry file = Entry.newBuilder()
+                .setName("filer.conf")
+                .setContent(ByteString.copyFromUtf8(rules))
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length()))
+                .build();
         String error = calls(filer)
-                .createEntry(CreateEntryRequest.newBuilder().setDirectory("/etc/seaweedfs").setEntry(file).build()).getError();
+                .createEntry(CreateEntryRequest.newBuilder()
+                        .setDirectory("/etc/seaweedfs")
+                        .setEntry(file)
+                        .build())
+                .getError();
         if (!error.isEmpty()) throw new IllegalStateException(error);
     }
 

@@ -15,28 +15,37 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class PathRulesFileIT {
-    private static final String RULES = "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/fixed/\", \"readOnly\": true}]}";
+    private static final String RULES =
+            "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/fixed/\", \"readOnly\": true}]}";
 
     /** Regression test: a filer that could not load its rules accepted writes to forbidden paths. */
     @Test
     void rejectsWritesUntilRulesAreLoaded() throws Exception {
-        try (TestDirectory directory = TestDirectory.create("path-rules-file"); FilerCluster cluster = FilerCluster.start(directory)) {
+        try (TestDirectory directory = TestDirectory.create("path-rules-file");
+                FilerCluster cluster = FilerCluster.start(directory)) {
             try (Server before = cluster.standaloneFiler("names", UnaryOperator.identity())) {
                 // Upload elsewhere and rename, because a file written there directly would be stored inline in its
                 // entry.
                 assertThat(put(before, "/elsewhere", RULES)).isEqualTo(201);
                 cluster.setRules(before, "{}");
-                cluster.calls(before).atomicRenameEntry(AtomicRenameEntryRequest.newBuilder().setOldDirectory("/").setOldName("elsewhere")
-                        .setNewDirectory("/etc/seaweedfs").setNewName("filer.conf").build());
+                cluster.calls(before)
+                        .atomicRenameEntry(AtomicRenameEntryRequest.newBuilder()
+                                .setOldDirectory("/")
+                                .setOldName("elsewhere")
+                                .setNewDirectory("/etc/seaweedfs")
+                                .setNewName("filer.conf")
+                                .build());
                 assertThat(put(before, "/fixed/a", "x")).isEqualTo(507);
             }
             cluster.stopVolumes();
             Server filer = cluster.standaloneFiler("names", UnaryOperator.identity());
-            RawResponse rejected = RawHttpClient.send(filer.address().http(), "PUT", "/free?saveInside=true", Map.of(), new byte[1]);
+            RawResponse rejected =
+                    RawHttpClient.send(filer.address().http(), "PUT", "/free?saveInside=true", Map.of(), new byte[1]);
             assertThat(rejected.status()).isEqualTo(507);
             assertThat(rejected.text()).contains("/etc/seaweedfs/filer.conf cannot be read");
             cluster.startVolumes();
-            Await.until("the rules are loaded", Await.MAX_TIMEOUT, () -> put(filer, "/free?saveInside=true", "x") == 201);
+            Await.until(
+                    "the rules are loaded", Await.MAX_TIMEOUT, () -> put(filer, "/free?saveInside=true", "x") == 201);
             assertThat(put(filer, "/fixed/a?saveInside=true", "x")).isEqualTo(507);
         }
     }
@@ -46,6 +55,8 @@ class PathRulesFileIT {
     }
 
     private static int send(Server filer, String method, String target, String content) throws IOException {
-        return RawHttpClient.send(filer.address().http(), method, target, Map.of(), content.getBytes(StandardCharsets.UTF_8)).status();
+        return RawHttpClient.send(
+                        filer.address().http(), method, target, Map.of(), content.getBytes(StandardCharsets.UTF_8))
+                .status();
     }
 }

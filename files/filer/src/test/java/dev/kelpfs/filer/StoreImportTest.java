@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.filer.StoreImport.Result;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filer.StoreImport.Result;
+import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.RocksDbStore;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
@@ -43,7 +43,8 @@ class StoreImportTest {
         Path old = old();
         Map<Path, ByteString> before = files(old);
         List<Long> progress = new ArrayList<>();
-        assertThat(StoreImport.run(old, directory.resolve("filer"), RealDisk.create(), progress::add)).isEqualTo(new Result(5, 0));
+        assertThat(StoreImport.run(old, directory.resolve("filer"), RealDisk.create(), progress::add))
+                .isEqualTo(new Result(5, 0));
         assertThat(progress).last().isEqualTo(5L);
         assertThat(files(old)).as("the source store is unchanged").isEqualTo(before);
         try (EntryStore store = RocksDbStore.open(directory.resolve("filer"))) {
@@ -71,7 +72,8 @@ class StoreImportTest {
             Files.copy(file, copy);
         }
         delete("/pictures", "2026", old);
-        assertThat(StoreImport.run(old, directory.resolve("filer"), RealDisk.create(), names -> { })).isEqualTo(new Result(1, 3));
+        assertThat(StoreImport.run(old, directory.resolve("filer"), RealDisk.create(), names -> {}))
+                .isEqualTo(new Result(1, 3));
     }
 
     /**
@@ -80,19 +82,32 @@ class StoreImportTest {
      */
     private static void delete(String parent, String name, Path store) throws Exception {
         byte[] hash = MessageDigest.getInstance("MD5").digest(parent.getBytes(UTF_8));
-        byte[] record = ByteBuffer.allocate(14 + hash.length + name.length()).order(ByteOrder.LITTLE_ENDIAN)
-                .putLong(1 << 20).putInt(1).put((byte) 0).put((byte) (hash.length + name.length()))
-                .put(hash).put(name.getBytes(UTF_8)).array();
+        byte[] record = ByteBuffer.allocate(14 + hash.length + name.length())
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(1 << 20)
+                .putInt(1)
+                .put((byte) 0)
+                .put((byte) (hash.length + name.length()))
+                .put(hash)
+                .put(name.getBytes(UTF_8))
+                .array();
         byte fullType = 1;
         CRC32C sum = new CRC32C();
         sum.update(fullType);
         sum.update(record);
         int checksum = Integer.rotateRight((int) sum.getValue(), 15) + 0xa282ead8;
-        byte[] fragment = ByteBuffer.allocate(7 + record.length).order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(checksum).putShort((short) record.length).put(fullType).put(record).array();
+        byte[] fragment = ByteBuffer.allocate(7 + record.length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(checksum)
+                .putShort((short) record.length)
+                .put(fullType)
+                .put(record)
+                .array();
         Path part = store.resolve("%02d".formatted((hash[hash.length - 1] & 0xff) % 8));
         try (Stream<Path> files = Files.list(part)) {
-            Path log = files.filter(file -> file.toString().endsWith(".log")).max(Comparator.naturalOrder()).orElseThrow();
+            Path log = files.filter(file -> file.toString().endsWith(".log"))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
             Files.write(log, fragment, StandardOpenOption.APPEND);
         }
     }
@@ -100,11 +115,15 @@ class StoreImportTest {
     /** In this layout, each bucket has a separate database. */
     @Test
     void importsPerBucketDatabases() throws Exception {
-        Path old = Path.of(StoreImportTest.class.getResource("filerldb3/_main").toURI()).getParent();
-        assertThat(StoreImport.run(old, directory.resolve("filer"), RealDisk.create(), names -> { })).isEqualTo(new Result(6, 0));
+        Path old = Path.of(StoreImportTest.class.getResource("filerldb3/_main").toURI())
+                .getParent();
+        assertThat(StoreImport.run(old, directory.resolve("filer"), RealDisk.create(), names -> {}))
+                .isEqualTo(new Result(6, 0));
         try (EntryStore store = RocksDbStore.open(directory.resolve("filer"))) {
-            assertThat(store.find(EntryPath.parse("/notes.txt")).map(Entry::getContent)).contains(ByteString.copyFromUtf8("a note"));
-            assertThat(store.find(EntryPath.parse("/buckets/photos/2026/cat.jpg")).map(Entry::getContent))
+            assertThat(store.find(EntryPath.parse("/notes.txt")).map(Entry::getContent))
+                    .contains(ByteString.copyFromUtf8("a note"));
+            assertThat(store.find(EntryPath.parse("/buckets/photos/2026/cat.jpg"))
+                            .map(Entry::getContent))
                     .contains(ByteString.copyFromUtf8("a cat"));
             assertThat(store.value(ByteString.copyFromUtf8("filer.store.id"))).isPresent();
         }
@@ -113,24 +132,28 @@ class StoreImportTest {
     @Test
     void cleansUpOnFailure() throws IOException {
         Path store = directory.resolve("filer");
-        assertThatThrownBy(() -> StoreImport.run(directory, store, RealDisk.create(), names -> { }))
-                .isInstanceOf(IOException.class).hasMessageContaining("filerldb2");
+        assertThatThrownBy(() -> StoreImport.run(directory, store, RealDisk.create(), names -> {}))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("filerldb2");
         try (Stream<Path> left = Files.list(directory)) {
             assertThat(left).isEmpty();
         }
         Files.createDirectory(store);
-        assertThatThrownBy(() -> StoreImport.run(old(), store, RealDisk.create(), names -> { }))
-                .isInstanceOf(IOException.class).hasMessageContaining("already");
+        assertThatThrownBy(() -> StoreImport.run(old(), store, RealDisk.create(), names -> {}))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("already");
     }
 
     private static Path old() throws URISyntaxException {
-        return Path.of(StoreImportTest.class.getResource("filerldb2/00").toURI()).getParent();
+        return Path.of(StoreImportTest.class.getResource("filerldb2/00").toURI())
+                .getParent();
     }
 
     private static Map<Path, ByteString> files(Path root) throws IOException {
         Map<Path, ByteString> files = new HashMap<>();
         try (Stream<Path> all = Files.walk(root)) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) files.put(file, ByteString.copyFrom(Files.readAllBytes(file)));
+            for (Path file : all.filter(Files::isRegularFile).toList())
+                files.put(file, ByteString.copyFrom(Files.readAllBytes(file)));
         }
         return files;
     }

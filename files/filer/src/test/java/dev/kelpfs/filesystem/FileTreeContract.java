@@ -55,10 +55,12 @@ abstract class FileTreeContract {
         EntryPath path = EntryPath.parse("/fixed/" + name());
         write(path, bytes(100));
         assertRejected(Reason.WRITE_ONCE, () -> write(path, bytes(50)));
-        assertRejected(Reason.WRITE_ONCE, () -> files().change(List.of(path), changes -> {
-            changes.delete(path);
-            return path;
-        }));
+        assertRejected(
+                Reason.WRITE_ONCE,
+                () -> files().change(List.of(path), changes -> {
+                    changes.delete(path);
+                    return path;
+                }));
         assertThat(read(path)).isEqualTo(bytes(100));
     }
 
@@ -66,9 +68,12 @@ abstract class FileTreeContract {
     @Test
     void onlyAuthorizingGatewayDeletesLockedObject() throws IOException {
         EntryPath path = EntryPath.parse("/" + name() + "/locked");
-        put(path, Entry.newBuilder()
-                .putExtended("Seaweed-X-Amz-Object-Lock-Mode", ByteString.copyFromUtf8("GOVERNANCE"))
-                .putExtended("Seaweed-X-Amz-Retention-Until-Date", ByteString.copyFromUtf8("99999999999")).build());
+        put(
+                path,
+                Entry.newBuilder()
+                        .putExtended("Seaweed-X-Amz-Object-Lock-Mode", ByteString.copyFromUtf8("GOVERNANCE"))
+                        .putExtended("Seaweed-X-Amz-Retention-Until-Date", ByteString.copyFromUtf8("99999999999"))
+                        .build());
         FileTree.Step<EntryPath> deletion = changes -> {
             changes.delete(path);
             return path;
@@ -105,7 +110,8 @@ abstract class FileTreeContract {
     void usesFilerChunkSize() throws IOException {
         EntryPath path = EntryPath.parse("/" + name() + "/large");
         write(path, bytes(2_500_000));
-        assertThat(files().find(path).orElseThrow().getChunksList()).extracting(FileChunk::getSize)
+        assertThat(files().find(path).orElseThrow().getChunksList())
+                .extracting(FileChunk::getSize)
                 .containsExactly(1L << 20, 1L << 20, 402_848L);
         assertThat(read(path)).isEqualTo(bytes(2_500_000));
     }
@@ -119,7 +125,8 @@ abstract class FileTreeContract {
 
     @Test
     void rejectsWritesToReadOnlyPath() {
-        assertThatThrownBy(() -> write(EntryPath.parse("/closed/" + name()), bytes(10))).hasMessageContaining("read only");
+        assertThatThrownBy(() -> write(EntryPath.parse("/closed/" + name()), bytes(10)))
+                .hasMessageContaining("read only");
     }
 
     /** Otherwise the data of a rejected file would leak. */
@@ -128,21 +135,31 @@ abstract class FileTreeContract {
         EntryPath path = EntryPath.parse("/" + name() + "/directory/file");
         write(path, bytes(10));
         List<FileChunk> stored = new ArrayList<>();
-        assertRejected(Reason.IS_DIRECTORY, () -> files().write(
-                path.parent(), new ByteArrayInputStream(bytes(10)), WriteSpec.of("", 10), written -> {
-                    stored.addAll(written.chunks());
-                    return entry(written);
-                }, entry -> put(path.parent(), entry)));
-        Await.until("the data is deleted", Await.MAX_TIMEOUT, () -> !isStored(ChunkIds.of(stored.getFirst()).orElseThrow()));
+        assertRejected(
+                Reason.IS_DIRECTORY,
+                () -> files().write(
+                                path.parent(),
+                                new ByteArrayInputStream(bytes(10)),
+                                WriteSpec.of("", 10),
+                                written -> {
+                                    stored.addAll(written.chunks());
+                                    return entry(written);
+                                },
+                                entry -> put(path.parent(), entry)));
+        Await.until(
+                "the data is deleted",
+                Await.MAX_TIMEOUT,
+                () -> !isStored(ChunkIds.of(stored.getFirst()).orElseThrow()));
     }
 
     @Test
     void failedStepChangesNothing() throws IOException {
         EntryPath path = EntryPath.parse("/" + name() + "/given-up");
         assertThatThrownBy(() -> files().change(List.of(path), changes -> {
-            changes.put(path, Entry.getDefaultInstance());
-            throw new IOException("step aborted");
-        })).hasMessageContaining("step aborted");
+                    changes.put(path, Entry.getDefaultInstance());
+                    throw new IOException("step aborted");
+                }))
+                .hasMessageContaining("step aborted");
         assertThat(files().find(path)).isEmpty();
     }
 
@@ -160,14 +177,19 @@ abstract class FileTreeContract {
     }
 
     private static void assertRejected(Reason reason, ThrowingCallable request) {
-        assertThatExceptionOfType(FilerException.class).isThrownBy(request)
-                .satisfies(rejected -> assertThat(rejected.reason()).as(rejected.getMessage()).isEqualTo(reason));
+        assertThatExceptionOfType(FilerException.class)
+                .isThrownBy(request)
+                .satisfies(rejected ->
+                        assertThat(rejected.reason()).as(rejected.getMessage()).isEqualTo(reason));
     }
 
     private EntryPath write(EntryPath path, byte[] content) throws IOException {
         return files().write(
-                path, new ByteArrayInputStream(content), WriteSpec.of("", content.length), FileTreeContract::entry,
-                entry -> put(path, entry));
+                        path,
+                        new ByteArrayInputStream(content),
+                        WriteSpec.of("", content.length),
+                        FileTreeContract::entry,
+                        entry -> put(path, entry));
     }
 
     private EntryPath put(EntryPath path, Entry entry) throws IOException {
@@ -179,9 +201,15 @@ abstract class FileTreeContract {
 
     private static Entry entry(WrittenContent written) {
         long now = Instant.now().getEpochSecond();
-        return Entry.newBuilder().addAllChunks(written.chunks()).setAttributes(FuseAttributes.newBuilder()
-                .setFileMode(0640).setFileSize(written.bytes()).setMd5(written.md5())
-                .setMtime(now).setCrtime(now)).build();
+        return Entry.newBuilder()
+                .addAllChunks(written.chunks())
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(0640)
+                        .setFileSize(written.bytes())
+                        .setMd5(written.md5())
+                        .setMtime(now)
+                        .setCrtime(now))
+                .build();
     }
 
     private byte[] read(EntryPath path) throws IOException {

@@ -58,13 +58,18 @@ class FileTreeIT {
     void wormRuleProtectsClientLibraryWrites() throws IOException {
         try (FilerClient client = FilerClient.connect(FilerClientOptions.of(filer.address()))) {
             store(client, "/fixed/copied", "first");
-            assertThatExceptionOfType(FilerException.class).isThrownBy(() -> store(client, "/fixed/copied", "second"))
+            assertThatExceptionOfType(FilerException.class)
+                    .isThrownBy(() -> store(client, "/fixed/copied", "second"))
                     .satisfies(refused -> assertThat(refused.reason()).isEqualTo(FilerException.Reason.WRITE_ONCE));
         }
     }
 
     private static void store(FilerClient client, String path, String content) throws IOException {
-        client.data().store(path, new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)), Entry.getDefaultInstance());
+        client.data()
+                .store(
+                        path,
+                        new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)),
+                        Entry.getDefaultInstance());
     }
 
     private boolean isStored(FileId id) throws IOException {

@@ -77,11 +77,16 @@ class OpenFileIT {
     }
 
     private OpenFile open() throws IOException {
-        return OpenFile.existing(files, InstantSource.system(), PATH, files.find(PATH).orElseThrow());
+        return OpenFile.existing(
+                files, InstantSource.system(), PATH, files.find(PATH).orElseThrow());
     }
 
     private void store(String text) throws IOException {
-        OpenFile file = OpenFile.create(files, InstantSource.system(), PATH, FuseAttributes.newBuilder().setFileMode(0644).build());
+        OpenFile file = OpenFile.create(
+                files,
+                InstantSource.system(),
+                PATH,
+                FuseAttributes.newBuilder().setFileMode(0644).build());
         file.truncate(0);
         write(file, text.getBytes(UTF_8), 0);
         file.commit();
@@ -108,9 +113,10 @@ class OpenFileIT {
         file.truncate(0);
         files.piecesToFail = 1;
         assertThatThrownBy(() -> {
-            for (int i = 0; i < 5; i++) write(file, new byte[PIECE_BYTES], (long) i * PIECE_BYTES);
-            file.commit();
-        }).hasMessageContaining("no volume server responds");
+                    for (int i = 0; i < 5; i++) write(file, new byte[PIECE_BYTES], (long) i * PIECE_BYTES);
+                    file.commit();
+                })
+                .hasMessageContaining("no volume server responds");
         assertThatThrownBy(file::commit).hasMessageContaining("no volume server responds");
         file.discard();
         assertThat(content()).isEqualTo("the old content");
@@ -160,8 +166,12 @@ class OpenFileIT {
         store("whole");
         EntryPath part = PATH.parent().child("file.part");
         files.change(List.of(PATH), changes -> {
-            changes.put(PATH, changes.find(PATH).orElseThrow().toBuilder()
-                    .setHardLinkId(ByteString.copyFrom(new byte[17])).setHardLinkCounter(2).build());
+            changes.put(
+                    PATH,
+                    changes.find(PATH).orElseThrow().toBuilder()
+                            .setHardLinkId(ByteString.copyFrom(new byte[17]))
+                            .setHardLinkCounter(2)
+                            .build());
             return PATH;
         });
         OpenFile file = open();

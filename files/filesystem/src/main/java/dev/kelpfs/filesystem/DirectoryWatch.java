@@ -48,12 +48,15 @@ final class DirectoryWatch implements AutoCloseable {
                 // Earlier changes are picked up by reading the current state.
                 action.run();
                 isDisconnected = false;
-                for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
+                for (Optional<SubscribeMetadataResponse> next = changes.next();
+                        next.isPresent();
+                        next = changes.next()) {
                     if (isInDirectory(next.get())) action.run();
                 }
             } catch (FilerException failed) {
                 if (isClosed()) return;
-                if (!isDisconnected) LOG.warn("cannot watch {} until the filer responds: {}", directory, failed.getMessage());
+                if (!isDisconnected)
+                    LOG.warn("cannot watch {} until the filer responds: {}", directory, failed.getMessage());
                 isDisconnected = true;
             }
             if (isClosed() || !pause()) return;
@@ -68,7 +71,10 @@ final class DirectoryWatch implements AutoCloseable {
 
     private synchronized ChangeStream open(long sinceNanos) {
         ChangeStream opened = filer.follow(SubscribeMetadataRequest.newBuilder()
-                .setClientName("s3").setPathPrefix(directory + "/").setSinceNs(sinceNanos).build());
+                .setClientName("s3")
+                .setPathPrefix(directory + "/")
+                .setSinceNs(sinceNanos)
+                .build());
         stream = opened;
         if (closed) opened.close();
         return opened;

@@ -89,8 +89,12 @@ public interface FileTree extends EntryLookup {
      * @param preparation validates the content once it is fully stored
      */
     <P, T> T write(
-            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
-            ContentCommit.Step<P, T, IOException> step) throws IOException;
+            EntryPath path,
+            InputStream content,
+            WriteSpec terms,
+            ContentCommit.Preparation<P> preparation,
+            ContentCommit.Step<P, T, IOException> step)
+            throws IOException;
 
     /**
      * Stores one part of a file whose entry is written later, with all its parts. If that fails, the caller must

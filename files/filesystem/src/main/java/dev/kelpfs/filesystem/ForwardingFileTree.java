@@ -55,8 +55,12 @@ public abstract class ForwardingFileTree implements FileTree {
 
     @Override
     public <P, T> T write(
-            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
-            ContentCommit.Step<P, T, IOException> step) throws IOException {
+            EntryPath path,
+            InputStream content,
+            WriteSpec terms,
+            ContentCommit.Preparation<P> preparation,
+            ContentCommit.Step<P, T, IOException> step)
+            throws IOException {
         return files.write(path, content, terms, preparation, step);
     }
 

@@ -45,7 +45,9 @@ public final class LocalFileTree implements FileTree {
     public Optional<Entry> find(EntryPath path) throws IOException {
         if (!MemoryReads.isActive()) return files.namespace().find(path);
         Optional<Entry> known = MemoryReads.known(path);
-        return known.isPresent() ? known : Optional.of(files.namespace().findNow(path).orElseThrow(MemoryReads::wouldBlock));
+        return known.isPresent()
+                ? known
+                : Optional.of(files.namespace().findNow(path).orElseThrow(MemoryReads::wouldBlock));
     }
 
     @Override
@@ -165,8 +167,12 @@ public final class LocalFileTree implements FileTree {
 
     @Override
     public <P, T> T write(
-            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
-            ContentCommit.Step<P, T, IOException> step) throws IOException {
+            EntryPath path,
+            InputStream content,
+            WriteSpec terms,
+            ContentCommit.Preparation<P> preparation,
+            ContentCommit.Step<P, T, IOException> step)
+            throws IOException {
         MemoryReads.requireBlockingAllowed();
         return files.writer().write(path, content, terms, preparation, step);
     }
@@ -201,8 +207,10 @@ public final class LocalFileTree implements FileTree {
         MemoryReads.recordContent(chunks, bytes);
         ContentSource streamed = FileTree.super.content(chunks, bytes);
         boolean hasManifest = chunks.stream().anyMatch(FileChunk::getIsChunkManifest);
-        return files.local().isEmpty() || hasManifest ? streamed
-                : new LocalContent(chunks, files.local().get(), streamed, files.reader().reads());
+        return files.local().isEmpty() || hasManifest
+                ? streamed
+                : new LocalContent(
+                        chunks, files.local().get(), streamed, files.reader().reads());
     }
 
     @Override
@@ -224,8 +232,10 @@ public final class LocalFileTree implements FileTree {
     public void follow(long afterNanos, Follower follower) throws IOException {
         MemoryReads.requireBlockingAllowed();
         long droppedUntilNanos = files.log().droppedUntilNanos();
-        if (afterNanos != 0 && afterNanos < droppedUntilNanos) throw new ForgottenChangesException("the filer retains only changes after " + droppedUntilNanos);
-        new Subscription(files.log(), Ticker.system(), RemoteFileTree.changes(buckets(), afterNanos), follower::next).run(() -> false);
+        if (afterNanos != 0 && afterNanos < droppedUntilNanos)
+            throw new ForgottenChangesException("the filer retains only changes after " + droppedUntilNanos);
+        new Subscription(files.log(), Ticker.system(), RemoteFileTree.changes(buckets(), afterNanos), follower::next)
+                .run(() -> false);
     }
 
     @Override

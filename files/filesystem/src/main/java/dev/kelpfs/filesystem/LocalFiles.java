@@ -27,11 +27,29 @@ import java.util.function.Supplier;
  * @param readiness supplies the reason no file data can be served, or empty if some can
  */
 public record LocalFiles(
-        Namespace namespace, ChangeLog log, ChunkReader reader, Optional<LocalVolumes> local, RemoteFiles remote, FileWriter writer,
-        ManifestWriter manifestWriter, EntryPath buckets, List<ServerAddress> masters, Supplier<Optional<String>> readiness) {
+        Namespace namespace,
+        ChangeLog log,
+        ChunkReader reader,
+        Optional<LocalVolumes> local,
+        RemoteFiles remote,
+        FileWriter writer,
+        ManifestWriter manifestWriter,
+        EntryPath buckets,
+        List<ServerAddress> masters,
+        Supplier<Optional<String>> readiness) {
     /** Returns a view of the same files that encrypts all new data. */
     public LocalFiles withEncryption() {
-        return new LocalFiles(namespace, log, reader, local, remote, writer.encrypting(), manifestWriter, buckets, masters, readiness);
+        return new LocalFiles(
+                namespace,
+                log,
+                reader,
+                local,
+                remote,
+                writer.encrypting(),
+                manifestWriter,
+                buckets,
+                masters,
+                readiness);
     }
 
     /** Looks up an entry without blocking, for use on event loops. Returns empty if it is not immediately available. */

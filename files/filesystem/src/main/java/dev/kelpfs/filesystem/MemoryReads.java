@@ -42,7 +42,9 @@ public final class MemoryReads {
     /** Aborts an attempt. The handler has had no side effects. */
     public static final class WouldBlockException extends RuntimeException {
         private static final long serialVersionUID = 1L;
-        @SuppressWarnings("StaticAssignmentOfThrowable") // has no stack trace; shared to avoid allocation on the read path
+
+        @SuppressWarnings(
+                "StaticAssignmentOfThrowable") // has no stack trace; shared to avoid allocation on the read path
         private static final WouldBlockException INSTANCE = new WouldBlockException();
 
         private WouldBlockException() {
@@ -88,6 +90,7 @@ public final class MemoryReads {
 
     /** Records the content that the response will carry. */
     static void recordContent(List<FileChunk> chunks, long bytes) {
-        if (isActive()) CURRENT.get().file = LocalContent.onlyChunk(chunks, bytes).map(id -> new SmallFile(id, bytes));
+        if (isActive())
+            CURRENT.get().file = LocalContent.onlyChunk(chunks, bytes).map(id -> new SmallFile(id, bytes));
     }
 }

@@ -44,7 +44,8 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     private RemoteFileTree(FilerClient filer, GetFilerConfigurationResponse settings) {
         this.filer = filer;
         this.buckets = EntryPath.parse(settings.getDirBuckets());
-        this.masters = settings.getMastersList().stream().map(ServerAddress::parse).toList();
+        this.masters =
+                settings.getMastersList().stream().map(ServerAddress::parse).toList();
     }
 
     /**
@@ -54,7 +55,8 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
      * @throws IOException if no filer responds, or if it is not a Kelp filer, since only Kelp supports multi-entry
      *     transactions
      */
-    public static RemoteFileTree connect(FilerClientOptions options, Function<FileId, String> readTokens) throws IOException {
+    public static RemoteFileTree connect(FilerClientOptions options, Function<FileId, String> readTokens)
+            throws IOException {
         FilerClient client = FilerClient.connect(options, readTokens);
         try {
             GetFilerConfigurationResponse settings = settings(client, options);
@@ -71,11 +73,16 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
             client.conditionally().transact(List.of(), changes -> true);
         } catch (FilerException rejected) {
             if (rejected.reason() != Reason.REJECTED) throw rejected;
-            throw new IOException("the filer at " + options.filers() + " does not support multi-entry transactions, which this gateway requires;" + " run Kelp's weed filer there (" + rejected.getMessage() + ")", rejected);
+            throw new IOException(
+                    "the filer at " + options.filers()
+                            + " does not support multi-entry transactions, which this gateway requires;"
+                            + " run Kelp's weed filer there (" + rejected.getMessage() + ")",
+                    rejected);
         }
     }
 
-    private static GetFilerConfigurationResponse settings(FilerClient client, FilerClientOptions options) throws FilerException {
+    private static GetFilerConfigurationResponse settings(FilerClient client, FilerClientOptions options)
+            throws FilerException {
         for (int attempt = 1; ; attempt++) {
             try {
                 return client.configuration();
@@ -152,14 +159,18 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
 
     @Override
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
-        return filer.conditionally().transact(
-                paths.stream().map(EntryPath::toString).toList(), transaction -> step.run(new RemoteChanges(transaction)));
+        return filer.conditionally()
+                .transact(
+                        paths.stream().map(EntryPath::toString).toList(),
+                        transaction -> step.run(new RemoteChanges(transaction)));
     }
 
     @Override
     public <T> T changeObjects(Collection<EntryPath> paths, Step<T> step) throws IOException {
-        return filer.conditionally().transactObjects(
-                paths.stream().map(EntryPath::toString).toList(), transaction -> step.run(new RemoteChanges(transaction)));
+        return filer.conditionally()
+                .transactObjects(
+                        paths.stream().map(EntryPath::toString).toList(),
+                        transaction -> step.run(new RemoteChanges(transaction)));
     }
 
     @Override
@@ -169,8 +180,12 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
 
     @Override
     public <P, T> T write(
-            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
-            ContentCommit.Step<P, T, IOException> step) throws IOException {
+            EntryPath path,
+            InputStream content,
+            WriteSpec terms,
+            ContentCommit.Preparation<P> preparation,
+            ContentCommit.Step<P, T, IOException> step)
+            throws IOException {
         return filer.data().write(path.toString(), content, terms, preparation, step);
     }
 
@@ -202,7 +217,9 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     @Override
     public void readChanges(long afterNanos, long untilNanos, Visitor visitor) throws IOException {
         try (ChangeStream changes = filer.follow(changes(buckets, afterNanos).toBuilder()
-                .setClientSupportsIdleHeartbeat(false).setUntilNs(untilNanos).build())) {
+                .setClientSupportsIdleHeartbeat(false)
+                .setUntilNs(untilNanos)
+                .build())) {
             for (var event = changes.next(); event.isPresent(); event = changes.next()) visitor.visit(event.get());
         }
     }
@@ -210,7 +227,11 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     /** Builds a subscription request for changes in the buckets directory. */
     static SubscribeMetadataRequest changes(EntryPath buckets, long afterNanos) {
         return SubscribeMetadataRequest.newBuilder()
-                .setClientName("s3").setPathPrefix(buckets + "/").setSinceNs(afterNanos).setClientSupportsIdleHeartbeat(true).build();
+                .setClientName("s3")
+                .setPathPrefix(buckets + "/")
+                .setSinceNs(afterNanos)
+                .setClientSupportsIdleHeartbeat(true)
+                .build();
     }
 
     @Override

@@ -27,8 +27,10 @@ public final class StoredContent implements ContentSource {
 
     /** Returns an entry's content, whether chunked or inline. */
     public static ContentSource of(FileTree files, Entry entry) {
-        if (!entry.getContent().isEmpty()) return new InMemoryContent(entry.getContent().toByteArray());
-        return new StoredContent((from, count) -> files.open(entry.getChunksList(), from, count), EntryContent.size(entry));
+        if (!entry.getContent().isEmpty())
+            return new InMemoryContent(entry.getContent().toByteArray());
+        return new StoredContent(
+                (from, count) -> files.open(entry.getChunksList(), from, count), EntryContent.size(entry));
     }
 
     /** Opens a byte range of an entry's content. */

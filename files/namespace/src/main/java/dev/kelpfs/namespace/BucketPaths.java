@@ -19,6 +19,7 @@ public record BucketPaths(EntryPath directory) {
     private static final String VERSIONS_SUFFIX = ".versions";
     /** The directory in each bucket that holds incomplete uploads. */
     private static final String UPLOADS = ".uploads";
+
     private static final String VERSIONING = "Seaweed-X-Amz-Versioning";
     private static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
     /**
@@ -26,8 +27,10 @@ public record BucketPaths(EntryPath directory) {
      * deleted with the bucket.
      */
     private static final String SHARES_COLLECTION = "kelp.shares-collection";
+
     private static final Pattern ALLOWED = Pattern.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
-    private static final Pattern RESERVED = Pattern.compile(".*\\.\\..*|[0-9]+(\\.[0-9]+){3}|xn--.*|.*-s3alias|filemeta");
+    private static final Pattern RESERVED =
+            Pattern.compile(".*\\.\\..*|[0-9]+(\\.[0-9]+){3}|xn--.*|.*-s3alias|filemeta");
 
     /**
      * Returns the name of the bucket that contains this path. Neither a bucket itself nor a plain file next to the
@@ -73,7 +76,9 @@ public record BucketPaths(EntryPath directory) {
     }
 
     static Entry sharingCollection(Entry bucket) {
-        return bucket.toBuilder().putExtended(SHARES_COLLECTION, ByteString.copyFromUtf8("true")).build();
+        return bucket.toBuilder()
+                .putExtended(SHARES_COLLECTION, ByteString.copyFromUtf8("true"))
+                .build();
     }
 
     boolean isBucket(EntryPath path) {
@@ -91,7 +96,11 @@ public record BucketPaths(EntryPath directory) {
      */
     void requireValidName(EntryPath created) throws NamespaceException {
         if (!isBucket(created) || isValidName(created.name())) return;
-        throw new NamespaceException(Reason.INVALID, "\"" + created.name() + "\" is not a valid bucket name: use 3 to 63 lowercase letters, digits, dots and hyphens, and avoid" + " reserved patterns");
+        throw new NamespaceException(
+                Reason.INVALID,
+                "\"" + created.name()
+                        + "\" is not a valid bucket name: use 3 to 63 lowercase letters, digits, dots and hyphens, and avoid"
+                        + " reserved patterns");
     }
 
     /**
@@ -101,7 +110,8 @@ public record BucketPaths(EntryPath directory) {
      * @throws NamespaceException if the move would leave data in the wrong collection
      */
     void requireMove(EntryPath from, EntryPath to, boolean isDirectory) throws NamespaceException {
-        if (isDirectory && isBucket(from)) throw new NamespaceException(Reason.INVALID, from + " is a bucket, and buckets cannot be renamed");
+        if (isDirectory && isBucket(from))
+            throw new NamespaceException(Reason.INVALID, from + " is a bucket, and buckets cannot be renamed");
         if (!of(from).equals(of(to)) || (isDirectory && isBucket(to))) {
             throw new NamespaceException(Reason.INVALID, "cannot move across a bucket boundary: " + from + " to " + to);
         }

@@ -25,6 +25,7 @@ public final class Changes {
     private final MovedFiles moved;
     /** Files deleted without their data, which another entry takes over. */
     private final Map<EntryPath, Entry> released = new HashMap<>();
+
     private final List<FileChunk> copies = new ArrayList<>();
     /** Files that have a shorter TTL at their new path but whose data still has the longer one. */
     private final Map<EntryPath, Entry> shortened = new HashMap<>();
@@ -77,7 +78,8 @@ public final class Changes {
     }
 
     private static boolean isSame(Entry old, Entry entry) {
-        return ids(old).equals(ids(entry)) && old.getExtendedMap().equals(entry.getExtendedMap())
+        return ids(old).equals(ids(entry))
+                && old.getExtendedMap().equals(entry.getExtendedMap())
                 && old.getAttributes().getTtlSec() == entry.getAttributes().getTtlSec()
                 && old.getAttributes().getMtime() == entry.getAttributes().getMtime();
     }
@@ -111,7 +113,8 @@ public final class Changes {
      * also commits any earlier changes.
      */
     public void delete(EntryPath path, DeleteOptions options) throws NamespaceException, IOException {
-        if (!options.deletesData()) find(path).filter(file -> !EntryMode.isDirectory(file)).ifPresent(file -> released.put(path, file));
+        if (!options.deletesData())
+            find(path).filter(file -> !EntryMode.isDirectory(file)).ifPresent(file -> released.put(path, file));
         deletes.delete(change, path, options);
     }
 }

@@ -33,7 +33,9 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
     Ttl ofWholeFile(EntryPath path, Entries entries) throws IOException {
         Ttl ofNewFile = ofNewFile(path, entries);
         boolean neverExpires = !ofNewFile.isNone()
-                && entries.find(path).filter(current -> current.getAttributes().getTtlSec() == 0).isPresent();
+                && entries.find(path)
+                        .filter(current -> current.getAttributes().getTtlSec() == 0)
+                        .isPresent();
         return neverExpires ? Ttl.NONE : ofNewFile;
     }
 
@@ -50,7 +52,10 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
         if (current.isPresent() && (before == 0 || EntryRules.sharesData(current.get(), sent))) return before;
         Ttl ofNewFile = ofNewFile(path, entries);
         if (ofNewFile.isNone()) return 0;
-        return Math.clamp(ofNewFile.duration().toSeconds() - delaySeconds(sent, beginSeconds(sent, entries)), 1, Integer.MAX_VALUE);
+        return Math.clamp(
+                ofNewFile.duration().toSeconds() - delaySeconds(sent, beginSeconds(sent, entries)),
+                1,
+                Integer.MAX_VALUE);
     }
 
     /**
@@ -61,7 +66,9 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
         Ttl ruleTtl = Ttl.parse(guard.rule(path).getTtl());
         Optional<String> bucket = ruleTtl.isNone() ? Optional.empty() : buckets.of(path);
         boolean hasVersions = bucket.isPresent()
-                && entries.find(buckets.directory().child(bucket.get())).filter(BucketPaths::hasVersions).isPresent();
+                && entries.find(buckets.directory().child(bucket.get()))
+                        .filter(BucketPaths::hasVersions)
+                        .isPresent();
         return hasVersions ? Ttl.NONE : ruleTtl;
     }
 
@@ -71,14 +78,20 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
      */
     private static long beginSeconds(Entry sent, Entries entries) {
         long created = sent.getAttributes().getCrtime();
-        long begin = EntryRules.isGatewayObject(sent) ? Math.max(created, sent.getAttributes().getMtime()) : created;
+        long begin = EntryRules.isGatewayObject(sent)
+                ? Math.max(created, sent.getAttributes().getMtime())
+                : created;
         return begin == 0 ? entries.nowSeconds() : begin;
     }
 
     /** Returns the age at that time of a multipart upload's oldest data, which can be hours, or 0 for other uploads. */
     private static long delaySeconds(Entry sent, long beginSeconds) {
-        long oldest = sent.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).filter(nanos -> nanos > 0).min()
-                .orElse(Long.MAX_VALUE) / EpochNanos.PER_SECOND;
+        long oldest = sent.getChunksList().stream()
+                        .mapToLong(FileChunk::getModifiedTsNs)
+                        .filter(nanos -> nanos > 0)
+                        .min()
+                        .orElse(Long.MAX_VALUE)
+                / EpochNanos.PER_SECOND;
         long age = beginSeconds - oldest;
         return age > MAX_DELAY_SECONDS ? age : 0;
     }

@@ -1,11 +1,11 @@
 package dev.kelpfs.namespace;
 
-import dev.kelpfs.namespace.changelog.Origin;
+import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
 import dev.kelpfs.namespace.NamespaceException.Reason;
+import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.store.EntryStore;
-import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.List;
@@ -28,7 +28,8 @@ final class Deletes {
     }
 
     /** Deletes an entry if it exists. */
-    void delete(LockedTransaction change, EntryPath path, DeleteOptions options) throws NamespaceException, IOException {
+    void delete(LockedTransaction change, EntryPath path, DeleteOptions options)
+            throws NamespaceException, IOException {
         change.held.require(path);
         Optional<Entry> current = change.entries.find(path);
         options.precondition().check(current);
@@ -41,13 +42,19 @@ final class Deletes {
         boolean isDirectory = EntryMode.isDirectory(current.get());
         // A bucket's data is deleted by dropping its collection, unless that may hold objects recently written through
         // another filer.
-        boolean dropsCollection = isDirectory && buckets.isBucket(path) && !change.isFollowed() && isOnlyOwner(path, current.get());
+        boolean dropsCollection =
+                isDirectory && buckets.isBucket(path) && !change.isFollowed() && isOnlyOwner(path, current.get());
         if (isDirectory) {
-            if (!options.recursive() && !change.entries.isEmpty(path)) throw new NamespaceException(Reason.NOT_EMPTY, path);
+            if (!options.recursive() && !change.entries.isEmpty(path))
+                throw new NamespaceException(Reason.NOT_EMPTY, path);
             // Fail now rather than after part of the tree is gone.
             store.requireListableTree(path);
             guard.requireRemovableBelow(path, change);
-            clear(change, path, options.deletesData() && !dropsCollection, options.origin().ofSideEffect());
+            clear(
+                    change,
+                    path,
+                    options.deletesData() && !dropsCollection,
+                    options.origin().ofSideEffect());
         }
         remove(change, path, current.get(), options.deletesData(), options.origin());
         if (dropsCollection) change.steps().deleteCollection(path.name());
@@ -71,17 +78,25 @@ final class Deletes {
      */
     void requireOnlyOwner(String collection) throws NamespaceException, IOException {
         if (data.files(collection) == 0 || data.isSoleNamespace()) return;
-        throw new NamespaceException(Reason.INVALID, "collection " + collection + " may contain data from filers with a different namespace, including stopped ones (see" + " cluster.ps); nothing was deleted. Use s3.bucket.delete in weed shell to delete only the bucket" + " and its own data");
+        throw new NamespaceException(
+                Reason.INVALID,
+                "collection " + collection
+                        + " may contain data from filers with a different namespace, including stopped ones (see"
+                        + " cluster.ps); nothing was deleted. Use s3.bucket.delete in weed shell to delete only the bucket"
+                        + " and its own data");
     }
 
     /** Returns whether the bucket is the only user of its collection. */
     private boolean isOnlyOwner(EntryPath path, Entry bucket) {
-        return !BucketPaths.sharesCollection(bucket) && !guard.hasCollection(path.name()) && !data.isDefaultCollection(path.name())
+        return !BucketPaths.sharesCollection(bucket)
+                && !guard.hasCollection(path.name())
+                && !data.isDefaultCollection(path.name())
                 && data.isSoleNamespace();
     }
 
     /** Deletes the contents of a path that has no entry. Files can be stored without an entry for their directory. */
-    private void deleteBelow(LockedTransaction change, EntryPath path, DeleteOptions options) throws NamespaceException, IOException {
+    private void deleteBelow(LockedTransaction change, EntryPath path, DeleteOptions options)
+            throws NamespaceException, IOException {
         if (change.entries.isEmpty(path)) return;
         if (!options.recursive()) throw new NamespaceException(Reason.NOT_EMPTY, path);
         guard.requireRemovableBelow(path, change);
@@ -89,7 +104,8 @@ final class Deletes {
     }
 
     /** Deletes everything in a directory, using several commits if it is very large. */
-    void clear(LockedTransaction change, EntryPath directory, boolean deletesData, Origin origin) throws NamespaceException, IOException {
+    void clear(LockedTransaction change, EntryPath directory, boolean deletesData, Origin origin)
+            throws NamespaceException, IOException {
         TreeWalk.below(directory, change.entries, new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry entry) throws NamespaceException, IOException {

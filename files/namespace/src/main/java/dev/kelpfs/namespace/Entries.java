@@ -5,8 +5,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
 import dev.kelpfs.entry.ImpliedDirectory;
-import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Instant;
@@ -100,7 +100,9 @@ final class Entries {
         Optional<ByteString> state = reader.get().value(entry.getHardLinkId());
         if (state.isEmpty()) return Optional.empty();
         try {
-            return Optional.of(Entry.parseFrom(state.get()).toBuilder().setName(entry.getName()).build());
+            return Optional.of(Entry.parseFrom(state.get()).toBuilder()
+                    .setName(entry.getName())
+                    .build());
         } catch (InvalidProtocolBufferException corrupt) {
             throw new IOException("shared state of hard link \"" + entry.getName() + "\" is corrupt", corrupt);
         }

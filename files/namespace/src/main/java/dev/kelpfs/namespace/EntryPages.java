@@ -23,7 +23,8 @@ final class EntryPages {
      *
      * @return the expired entries that were skipped, up to a limit
      */
-    static List<EntryPath> list(Entries entries, EntryPath directory, NameRange names, EntryVisitor visitor) throws IOException {
+    static List<EntryPath> list(Entries entries, EntryPath directory, NameRange names, EntryVisitor visitor)
+            throws IOException {
         List<EntryPath> expired = new ArrayList<>();
         NameRange rest = names;
         int first = names.expected() == 0 ? FIRST_PAGE_ENTRIES : Math.min(names.expected(), MAX_PAGE_ENTRIES);

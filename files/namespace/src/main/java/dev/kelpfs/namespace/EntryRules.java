@@ -52,7 +52,8 @@ final class EntryRules {
             throw new NamespaceException(directory ? Reason.IS_FILE : Reason.IS_DIRECTORY, path);
         }
         requireChunkIds(path, sent, current);
-        Entry.Builder entry = ChunkIds.toNumeric(sent).toBuilder().setName(path.name()).setIsDirectory(directory);
+        Entry.Builder entry =
+                ChunkIds.toNumeric(sent).toBuilder().setName(path.name()).setIsDirectory(directory);
         FuseAttributes.Builder attributes = entry.getAttributesBuilder().setTtlSec(ttlSeconds);
         if (current.isPresent()) {
             FuseAttributes known = current.get().getAttributes();
@@ -62,8 +63,10 @@ final class EntryRules {
         } else if (attributes.getInode() == 0) {
             attributes.setInode(inode(path, entry.getHardLinkId(), attributes.getCrtime()));
         }
-        if (attributes.getCtime() == 0) attributes.setCtime(attributes.getMtime()).setCtimeNs(attributes.getMtimeNs());
-        if (attributes.getAtime() == 0) attributes.setAtime(attributes.getMtime()).setAtimeNs(attributes.getMtimeNs());
+        if (attributes.getCtime() == 0)
+            attributes.setCtime(attributes.getMtime()).setCtimeNs(attributes.getMtimeNs());
+        if (attributes.getAtime() == 0)
+            attributes.setAtime(attributes.getMtime()).setAtimeNs(attributes.getMtimeNs());
         if (attributes.getMime().equals("application/octet-stream")) attributes.clearMime();
         if (attributes.getTtlSec() > 0 && attributes.getCrtime() == 0) attributes.setCrtime(nowSeconds);
         if (!directory && !entry.hasRemoteEntry()) attributes.setFileSize(size(sent));
@@ -79,28 +82,39 @@ final class EntryRules {
      */
     private static void requireChunkIds(EntryPath path, Entry sent, Optional<Entry> current) throws NamespaceException {
         for (FileChunk chunk : sent.getChunksList()) {
-            if (ChunkIds.of(chunk).isPresent() || current.filter(entry -> entry.getChunksList().contains(chunk)).isPresent()) continue;
-            throw new NamespaceException(Reason.INVALID, path + " has a chunk with invalid file id \"" + chunk.getFileId() + "\"; expected an id such as 3,01637037d6");
+            if (ChunkIds.of(chunk).isPresent()
+                    || current.filter(entry -> entry.getChunksList().contains(chunk))
+                            .isPresent()) continue;
+            throw new NamespaceException(
+                    Reason.INVALID,
+                    path + " has a chunk with invalid file id \"" + chunk.getFileId()
+                            + "\"; expected an id such as 3,01637037d6");
         }
     }
 
     /** Returns whether a file's new state shares chunks with the old one. */
     static boolean sharesData(Entry current, EntryOrBuilder next) {
         if (current.getChunksCount() == 0) return false;
-        Set<Object> known = current.getChunksList().stream().map(EntryRules::identity).collect(Collectors.toSet());
+        Set<Object> known =
+                current.getChunksList().stream().map(EntryRules::identity).collect(Collectors.toSet());
         return next.getChunksList().stream().map(EntryRules::identity).anyMatch(known::contains);
     }
 
     /** Returns the file with the given chunks appended in list order. */
-    static Entry appended(EntryPath path, Optional<Entry> current, List<FileChunk> chunks, long nowSeconds) throws NamespaceException {
+    static Entry appended(EntryPath path, Optional<Entry> current, List<FileChunk> chunks, long nowSeconds)
+            throws NamespaceException {
         Entry file = current.orElseGet(() -> Entry.newBuilder()
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(APPENDED_FILE_MODE).setCrtime(nowSeconds)).build());
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(APPENDED_FILE_MODE)
+                        .setCrtime(nowSeconds))
+                .build());
         if (EntryMode.isDirectory(file)) throw new NamespaceException(Reason.IS_DIRECTORY, path);
         if (!file.getContent().isEmpty()) {
             throw new NamespaceException(Reason.INVALID, path + " has inline content; rewrite the whole file");
         }
         if (EntryContent.isRemoteOnly(file)) {
-            throw new NamespaceException(Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
+            throw new NamespaceException(
+                    Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
         }
         Entry.Builder extended = ContentAttributes.remove(file.toBuilder());
         long end = size(file);
@@ -109,7 +123,13 @@ final class EntryRules {
             end += chunk.getSize();
         }
         return extended.setAttributes(file.getAttributes().toBuilder()
-                .setFileSize(end).setMtime(nowSeconds).setMtimeNs(0).setCtime(nowSeconds).setCtimeNs(0).clearMd5()).build();
+                        .setFileSize(end)
+                        .setMtime(nowSeconds)
+                        .setMtimeNs(0)
+                        .setCtime(nowSeconds)
+                        .setCtimeNs(0)
+                        .clearMd5())
+                .build();
     }
 
     /**
@@ -123,12 +143,21 @@ final class EntryRules {
     /** Builds a parent directory for a new entry, with the same owner and permissions plus execute permission. */
     static Entry parentOf(Entry child, EntryPath path, long nowSeconds) {
         FuseAttributes childAttributes = child.getAttributes();
-        return Entry.newBuilder().setName(path.name()).setIsDirectory(true)
+        return Entry.newBuilder()
+                .setName(path.name())
+                .setIsDirectory(true)
                 .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(EntryMode.DIRECTORY | EntryMode.SEARCHABLE | (childAttributes.getFileMode() & PERMISSIONS))
-                        .setUid(childAttributes.getUid()).setGid(childAttributes.getGid())
-                        .setUserName(childAttributes.getUserName()).addAllGroupName(childAttributes.getGroupNameList())
-                        .setMtime(nowSeconds).setCrtime(nowSeconds).setCtime(nowSeconds).setAtime(nowSeconds)
+                        .setFileMode(EntryMode.DIRECTORY
+                                | EntryMode.SEARCHABLE
+                                | (childAttributes.getFileMode() & PERMISSIONS))
+                        .setUid(childAttributes.getUid())
+                        .setGid(childAttributes.getGid())
+                        .setUserName(childAttributes.getUserName())
+                        .addAllGroupName(childAttributes.getGroupNameList())
+                        .setMtime(nowSeconds)
+                        .setCrtime(nowSeconds)
+                        .setCtime(nowSeconds)
+                        .setAtime(nowSeconds)
                         .setInode(inode(path, ByteString.EMPTY, nowSeconds)))
                 .build();
     }
@@ -136,8 +165,10 @@ final class EntryRules {
     /** Converts a file into a directory because an entry is being stored below it. Its data is kept. */
     static Entry asDirectory(Entry file) {
         FuseAttributes attributes = file.getAttributes();
-        return file.toBuilder().setIsDirectory(true)
-                .setAttributes(attributes.toBuilder().setTtlSec(0)
+        return file.toBuilder()
+                .setIsDirectory(true)
+                .setAttributes(attributes.toBuilder()
+                        .setTtlSec(0)
                         .setFileMode(attributes.getFileMode() | EntryMode.DIRECTORY | EntryMode.SEARCHABLE))
                 .build();
     }
@@ -148,8 +179,12 @@ final class EntryRules {
         Set<FileChunk> hidden = Collections.newSetFromMap(new IdentityHashMap<>());
         hidden.addAll(VisibleChunks.hidden(entry.getChunksList()));
         if (hidden.isEmpty()) return entry;
-        return entry.toBuilder().clearChunks()
-                .addAllChunks(entry.getChunksList().stream().filter(chunk -> !hidden.contains(chunk)).toList()).build();
+        return entry.toBuilder()
+                .clearChunks()
+                .addAllChunks(entry.getChunksList().stream()
+                        .filter(chunk -> !hidden.contains(chunk))
+                        .toList())
+                .build();
     }
 
     /** Returns the chunks that the entry no longer references. */
@@ -166,13 +201,16 @@ final class EntryRules {
      */
     static List<FileChunk> keptBeside(List<FileChunk> dropped, Entry entry) {
         boolean all = dropped.stream().anyMatch(FileChunk::getIsChunkManifest);
-        return entry.getChunksList().stream().filter(chunk -> all || chunk.getIsChunkManifest()).toList();
+        return entry.getChunksList().stream()
+                .filter(chunk -> all || chunk.getIsChunkManifest())
+                .toList();
     }
 
     /** Returns the data that a reader of the file sees, with its offsets. */
     static List<List<Object>> visibleData(Entry entry) {
         return withoutHidden(entry).getChunksList().stream()
-                .map(chunk -> List.of(identity(chunk), chunk.getOffset(), chunk.getSize())).toList();
+                .map(chunk -> List.of(identity(chunk), chunk.getOffset(), chunk.getSize()))
+                .toList();
     }
 
     private static Object identity(FileChunk chunk) {

@@ -1,8 +1,8 @@
 package dev.kelpfs.namespace;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.entry.EntryCodec;
+import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;
@@ -18,7 +18,8 @@ final class HardLinks {
      */
     static Optional<Entry> ofOtherNames(Entries entries, Optional<Entry> current, Entry next) throws IOException {
         boolean isOnlyName = current.filter(old -> old.getHardLinkId().equals(next.getHardLinkId()))
-                .filter(old -> old.getHardLinkCounter() <= 1).isPresent();
+                .filter(old -> old.getHardLinkCounter() <= 1)
+                .isPresent();
         return isOnlyName ? Optional.empty() : entries.sharedState(next);
     }
 
@@ -27,12 +28,16 @@ final class HardLinks {
      * deleted before the last name.
      */
     static boolean changes(Entry shared, Entry next) {
-        return next.getHardLinkCounter() < shared.getHardLinkCounter() || !withoutNames(shared).equals(withoutNames(next));
+        return next.getHardLinkCounter() < shared.getHardLinkCounter()
+                || !withoutNames(shared).equals(withoutNames(next));
     }
 
     private static Entry withoutNames(Entry entry) {
-        return entry.toBuilder().clearName().clearHardLinkCounter()
-                .setAttributes(entry.getAttributes().toBuilder().clearCtime().clearCtimeNs()).build();
+        return entry.toBuilder()
+                .clearName()
+                .clearHardLinkCounter()
+                .setAttributes(entry.getAttributes().toBuilder().clearCtime().clearCtimeNs())
+                .build();
     }
 
     /**
@@ -40,10 +45,13 @@ final class HardLinks {
      *
      * @return whether data referenced only by the old entry can be deleted
      */
-    static boolean replaced(StoreTransaction transaction, Optional<Entry> old, Entry entry, long nowSeconds, boolean isFollowed) {
+    static boolean replaced(
+            StoreTransaction transaction, Optional<Entry> old, Entry entry, long nowSeconds, boolean isFollowed) {
         ByteString id = entry.getHardLinkId();
         if (!id.isEmpty()) write(transaction, entry);
-        return old.isEmpty() || old.get().getHardLinkId().equals(id) || removed(transaction, old.get(), nowSeconds, isFollowed);
+        return old.isEmpty()
+                || old.get().getHardLinkId().equals(id)
+                || removed(transaction, old.get(), nowSeconds, isFollowed);
     }
 
     /** Stores a hard-linked entry as the shared state of all its names. */
@@ -67,8 +75,10 @@ final class HardLinks {
             transaction.putValue(id, ByteString.EMPTY);
             return true;
         }
-        Entry shared = entry.toBuilder().setHardLinkCounter(remaining)
-                .setAttributes(entry.getAttributes().toBuilder().setCtime(nowSeconds).setCtimeNs(0))
+        Entry shared = entry.toBuilder()
+                .setHardLinkCounter(remaining)
+                .setAttributes(
+                        entry.getAttributes().toBuilder().setCtime(nowSeconds).setCtimeNs(0))
                 .build();
         transaction.putValue(id, ByteString.copyFrom(EntryCodec.encode(shared)));
         return false;

@@ -24,13 +24,17 @@ record LatestVersion(Namespace namespace) {
      * @return empty if the object is deleted
      */
     Optional<Entry> of(EntryPath object, Optional<Entry> plain) throws IOException {
-        Optional<EntryPath> directory = plain.filter(EntryMode::isDirectory).isPresent() ? Optional.empty()
-                : BucketPaths.versionsOf(object);
+        Optional<EntryPath> directory =
+                plain.filter(EntryMode::isDirectory).isPresent() ? Optional.empty() : BucketPaths.versionsOf(object);
         Optional<Entry> versions = directory.isEmpty() ? Optional.empty() : namespace.find(directory.get());
         if (versions.isEmpty() || text(versions.get(), NULL_IS_LATEST).equals("true")) return plain;
         String name = text(versions.get(), FILE);
-        Optional<Entry> latest = name.isEmpty() ? Optional.empty() : namespace.find(directory.get().child(name));
-        return latest.isEmpty() ? plain : latest.filter(version -> !text(version, DELETE_MARKER).equals("true"));
+        Optional<Entry> latest = name.isEmpty()
+                ? Optional.empty()
+                : namespace.find(directory.get().child(name));
+        return latest.isEmpty()
+                ? plain
+                : latest.filter(version -> !text(version, DELETE_MARKER).equals("true"));
     }
 
     private static String text(Entry entry, String key) {

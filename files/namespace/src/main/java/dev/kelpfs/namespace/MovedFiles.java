@@ -58,12 +58,16 @@ final class MovedFiles {
         visit(isMoved ? to : from, (path, file) -> {
             EntryPath old = isMoved ? path.moved(to, from) : path;
             EntryPath next = isMoved ? path : path.moved(from, to);
-            boolean isNewlyProtected = rules.get().at(next).getWorm() && !rules.get().at(old).getWorm();
+            boolean isNewlyProtected =
+                    rules.get().at(next).getWorm() && !rules.get().at(old).getWorm();
             if (!isNewlyProtected || (isMoved && file.getWormEnforcedAtTsNs() != 0)) return;
             // This would protect it immediately through its other names, and the move will be rejected anyway.
             if (!isMoved && file.getHardLinkCounter() > 1) return;
-            namespace.edit(path, current -> PathRules.protectedSince(
-                            current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path)), entries.nowSeconds()),
+            namespace.edit(
+                    path,
+                    current -> PathRules.protectedSince(
+                            current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path)),
+                            entries.nowSeconds()),
                     WriteOptions.DEFAULT.withSameContent());
         });
     }
@@ -79,7 +83,8 @@ final class MovedFiles {
     Entry adopted(EntryPath from, EntryPath to, Entry sent) throws IOException {
         Optional<Ttl> next = ttlAfterMove(from, sent, to);
         if (next.isEmpty()) return sent;
-        List<FileChunk> chunks = livesLonger(sent, next.get()) ? data.copy(to, sent.getChunksList(), next.get()) : sent.getChunksList();
+        List<FileChunk> chunks =
+                livesLonger(sent, next.get()) ? data.copy(to, sent.getChunksList(), next.get()) : sent.getChunksList();
         return with(sent, chunks, next.get(), entries.nowSeconds());
     }
 
@@ -91,10 +96,14 @@ final class MovedFiles {
     void settle(EntryPath path, Entry adopted) {
         try {
             Ttl pathTtl = ttl.ofNewFile(path, entries);
-            Optional<Entry> file = namespace.find(path).filter(now -> Changes.ids(now).equals(Changes.ids(adopted)));
+            Optional<Entry> file =
+                    namespace.find(path).filter(now -> Changes.ids(now).equals(Changes.ids(adopted)));
             if (!pathTtl.isNone() && file.isPresent()) tryChangeTtl(path, path, file.get(), pathTtl);
         } catch (NamespaceException | IOException failed) {
-            LOG.warn("{} was moved, but its data remains in volumes that will not expire with it: {}", path, failed.getMessage());
+            LOG.warn(
+                    "{} was moved, but its data remains in volumes that will not expire with it: {}",
+                    path,
+                    failed.getMessage());
         }
     }
 
@@ -103,7 +112,9 @@ final class MovedFiles {
      * path rules.
      */
     int explicitTtlSeconds(EntryPath path, Entry file) throws IOException {
-        return ttl.ofNewFile(path, entries).isNone() ? Math.max(0, file.getAttributes().getTtlSec()) : 0;
+        return ttl.ofNewFile(path, entries).isNone()
+                ? Math.max(0, file.getAttributes().getTtlSec())
+                : 0;
     }
 
     /** Returns the TTL that a file gets when moved, or empty if it keeps its current one. */
@@ -114,7 +125,9 @@ final class MovedFiles {
         boolean isExplicit = now > 0 && oldPathTtl.isNone();
         boolean isSame = newPathTtl.isNone() ? now <= 0 : newPathTtl.duration().toSeconds() == now;
         boolean endsForOthers = file.getHardLinkCounter() > 1 && !livesLonger(file, newPathTtl);
-        return isExplicit || isSame || endsForOthers || oldPathTtl.equals(newPathTtl) ? Optional.empty() : Optional.of(newPathTtl);
+        return isExplicit || isSame || endsForOthers || oldPathTtl.equals(newPathTtl)
+                ? Optional.empty()
+                : Optional.of(newPathTtl);
     }
 
     private static boolean livesLonger(Entry file, Ttl next) {
@@ -141,12 +154,16 @@ final class MovedFiles {
         try {
             protect(from, to, true);
             visit(to, (path, file) -> {
-                Optional<Ttl> next = ttlAfterMove(path.moved(to, from), file, path).filter(time -> !livesLonger(file, time));
+                Optional<Ttl> next =
+                        ttlAfterMove(path.moved(to, from), file, path).filter(time -> !livesLonger(file, time));
                 if (next.isPresent()) change(path, path, next.get());
             });
         } catch (NamespaceException | IOException failed) {
-            LOG.warn("{} was moved to {}, but the new path's rules could not be applied to some files: {}",
-                    from, to, failed.getMessage());
+            LOG.warn(
+                    "{} was moved to {}, but the new path's rules could not be applied to some files: {}",
+                    from,
+                    to,
+                    failed.getMessage());
         }
     }
 
@@ -186,20 +203,25 @@ final class MovedFiles {
             if (file.isEmpty() || file.get().hasRemoteEntry()) return;
             if (tryChangeTtl(path, place, file.get(), next)) return;
         }
-        throw new NamespaceException(Reason.BUSY, path + " kept changing while its data was being copied; try again later");
+        throw new NamespaceException(
+                Reason.BUSY, path + " kept changing while its data was being copied; try again later");
     }
 
-    private boolean tryChangeTtl(EntryPath path, EntryPath place, Entry file, Ttl next) throws NamespaceException, IOException {
+    private boolean tryChangeTtl(EntryPath path, EntryPath place, Entry file, Ttl next)
+            throws NamespaceException, IOException {
         long now = entries.nowSeconds();
         List<FileChunk> copies = data.copy(place, file.getChunksList(), next);
         boolean[] isSame = new boolean[1];
         boolean isKnown = false;
         try {
-            namespace.edit(path, current -> {
-                isSame[0] = current.filter(file::equals).isPresent();
-                if (isSame[0]) return with(file, copies, next, now);
-                return current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
-            }, WriteOptions.DEFAULT.withSameContent());
+            namespace.edit(
+                    path,
+                    current -> {
+                        isSame[0] = current.filter(file::equals).isPresent();
+                        if (isSame[0]) return with(file, copies, next, now);
+                        return current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
+                    },
+                    WriteOptions.DEFAULT.withSameContent());
             isKnown = true;
             return isSame[0];
         } catch (NamespaceException rejected) {
@@ -216,7 +238,9 @@ final class MovedFiles {
         Entry.Builder changed = file.toBuilder().clearChunks().addAllChunks(chunks);
         int seconds = next.isNone() ? 0 : Math.toIntExact(next.duration().toSeconds());
         // An object's TTL counts from its modification time, which is visible to clients.
-        long age = Expiry.isGatewayObject(file) || EntryRules.isGatewayObject(file) ? nowSeconds - file.getAttributes().getMtime() : 0;
+        long age = Expiry.isGatewayObject(file) || EntryRules.isGatewayObject(file)
+                ? nowSeconds - file.getAttributes().getMtime()
+                : 0;
         changed.getAttributesBuilder().setTtlSec(seconds == 0 ? 0 : Math.toIntExact(seconds + Math.max(0, age)));
         if (seconds > 0) changed.getAttributesBuilder().setCrtime(nowSeconds);
         return changed.build();

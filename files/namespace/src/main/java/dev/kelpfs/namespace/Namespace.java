@@ -40,6 +40,7 @@ public final class Namespace implements AutoCloseable {
      * written.
      */
     private static final int DEFAULT_STEPS = 1000;
+
     private static final int MAX_STEPS_IN_CHANGE = 20_000;
 
     private final EntryStore store;
@@ -58,7 +59,12 @@ public final class Namespace implements AutoCloseable {
     private final Entry root;
 
     private Namespace(
-            EntryStore store, ChangeLog log, InstantSource clock, BucketPaths buckets, Supplier<PathRules> rules, StoredData data,
+            EntryStore store,
+            ChangeLog log,
+            InstantSource clock,
+            BucketPaths buckets,
+            Supplier<PathRules> rules,
+            StoredData data,
             ExecutorService threads) {
         this.store = store;
         this.log = log;
@@ -74,8 +80,14 @@ public final class Namespace implements AutoCloseable {
         this.moved = new MovedFiles(this, rules, ttl, entries, data);
         this.replicated = new ReplicatedStates(log, writes);
         long now = entries.nowSeconds();
-        this.root = Entry.newBuilder().setIsDirectory(true)
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(ROOT_MODE).setMtime(now).setCrtime(now).setCtime(now).setAtime(now))
+        this.root = Entry.newBuilder()
+                .setIsDirectory(true)
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(ROOT_MODE)
+                        .setMtime(now)
+                        .setCrtime(now)
+                        .setCtime(now)
+                        .setAtime(now))
                 .build();
     }
 
@@ -84,7 +96,8 @@ public final class Namespace implements AutoCloseable {
      *
      * @param rules called for every change, because the rules can change
      */
-    public static Namespace open(EntryStore store, ChangeLog log, InstantSource clock, BucketPaths buckets, Supplier<PathRules> rules)
+    public static Namespace open(
+            EntryStore store, ChangeLog log, InstantSource clock, BucketPaths buckets, Supplier<PathRules> rules)
             throws IOException {
         return open(store, log, clock, buckets, rules, StoredData.NONE, RenameEventPublisher.threads());
     }
@@ -95,7 +108,12 @@ public final class Namespace implements AutoCloseable {
      * @param data the files' stored data
      */
     public static Namespace open(
-            EntryStore store, ChangeLog log, InstantSource clock, BucketPaths buckets, Supplier<PathRules> rules, StoredData data)
+            EntryStore store,
+            ChangeLog log,
+            InstantSource clock,
+            BucketPaths buckets,
+            Supplier<PathRules> rules,
+            StoredData data)
             throws IOException {
         return open(store, log, clock, buckets, rules, data, RenameEventPublisher.threads());
     }
@@ -107,14 +125,25 @@ public final class Namespace implements AutoCloseable {
      *     the namespace
      */
     public static Namespace open(
-            EntryStore store, ChangeLog log, InstantSource clock, BucketPaths buckets, Supplier<PathRules> rules, ExecutorService threads)
+            EntryStore store,
+            ChangeLog log,
+            InstantSource clock,
+            BucketPaths buckets,
+            Supplier<PathRules> rules,
+            ExecutorService threads)
             throws IOException {
         return open(store, log, clock, buckets, rules, StoredData.NONE, threads);
     }
 
     private static Namespace open(
-            EntryStore store, ChangeLog log, InstantSource clock, BucketPaths buckets, Supplier<PathRules> rules, StoredData data,
-            ExecutorService threads) throws IOException {
+            EntryStore store,
+            ChangeLog log,
+            InstantSource clock,
+            BucketPaths buckets,
+            Supplier<PathRules> rules,
+            StoredData data,
+            ExecutorService threads)
+            throws IOException {
         Namespace namespace = new Namespace(store, log, clock, buckets, rules, data, threads);
         try {
             namespace.renamePublisher.resume();
@@ -138,7 +167,8 @@ public final class Namespace implements AutoCloseable {
      * call {@link #find} for a definitive result.
      */
     public Optional<Entry> findNow(EntryPath path) throws IOException {
-        return path.isRoot() ? Optional.empty()
+        return path.isRoot()
+                ? Optional.empty()
                 : store.findNow(path).filter(entry -> entry.getHardLinkId().isEmpty() && !entries.isExpired(entry));
     }
 
@@ -152,13 +182,18 @@ public final class Namespace implements AutoCloseable {
     public Optional<Entry> findForReadersNow(EntryPath path) throws IOException {
         Optional<String> bucket = buckets.of(path);
         boolean isPlain = bucket.isEmpty()
-                || findNow(buckets.directory().child(bucket.get())).filter(entry -> !BucketPaths.hasVersions(entry)).isPresent();
+                || findNow(buckets.directory().child(bucket.get()))
+                        .filter(entry -> !BucketPaths.hasVersions(entry))
+                        .isPresent();
         return isPlain ? findNow(path) : Optional.empty();
     }
 
     private boolean hasVersions(EntryPath path) throws IOException {
         Optional<String> bucket = buckets.of(path);
-        return bucket.isPresent() && find(buckets.directory().child(bucket.get())).filter(BucketPaths::hasVersions).isPresent();
+        return bucket.isPresent()
+                && find(buckets.directory().child(bucket.get()))
+                        .filter(BucketPaths::hasVersions)
+                        .isPresent();
     }
 
     /**
@@ -183,7 +218,8 @@ public final class Namespace implements AutoCloseable {
         if (!hasVersions(path)) return;
         Optional<EntryPath> versions = BucketPaths.versionsOf(path);
         if (versions.isEmpty() || find(versions.get()).isEmpty()) return;
-        throw new NamespaceException(Reason.ALREADY_EXISTS,
+        throw new NamespaceException(
+                Reason.ALREADY_EXISTS,
                 path + " is a versioned object; nothing was changed; modify it through the S3 gateway");
     }
 
@@ -192,7 +228,8 @@ public final class Namespace implements AutoCloseable {
      * a bucket.
      */
     public Optional<String> bucketOf(EntryPath path) throws IOException {
-        boolean isBucket = buckets.isBucket(path) && find(path).filter(EntryMode::isDirectory).isPresent();
+        boolean isBucket = buckets.isBucket(path)
+                && find(path).filter(EntryMode::isDirectory).isPresent();
         return isBucket ? Optional.of(path.name()) : buckets.of(path);
     }
 
@@ -240,7 +277,8 @@ public final class Namespace implements AutoCloseable {
      *
      * @throws NamespaceException also if the file has inline content, in which case it must be rewritten
      */
-    public Written append(EntryPath path, List<FileChunk> chunks, WriteOptions options) throws NamespaceException, IOException {
+    public Written append(EntryPath path, List<FileChunk> chunks, WriteOptions options)
+            throws NamespaceException, IOException {
         return edit(path, current -> EntryRules.appended(path, current, chunks, entries.nowSeconds()), options);
     }
 
@@ -284,7 +322,8 @@ public final class Namespace implements AutoCloseable {
      *
      * @return the event, or empty if the entry did not exist
      */
-    public Optional<SubscribeMetadataResponse> delete(EntryPath path, DeleteOptions options) throws NamespaceException, IOException {
+    public Optional<SubscribeMetadataResponse> delete(EntryPath path, DeleteOptions options)
+            throws NamespaceException, IOException {
         if (path.isRoot()) return Optional.empty();
         return locks.run(List.of(PathLocks.key(path)), held -> {
             LockedTransaction change = new LockedTransaction(held, log, clock, DEFAULT_STEPS);
@@ -300,7 +339,8 @@ public final class Namespace implements AutoCloseable {
      *
      * @return the event for the entry itself, or empty if the paths are equal
      */
-    public Optional<SubscribeMetadataResponse> rename(EntryPath from, EntryPath to, Origin origin) throws NamespaceException, IOException {
+    public Optional<SubscribeMetadataResponse> rename(EntryPath from, EntryPath to, Origin origin)
+            throws NamespaceException, IOException {
         return rename(from, to, RenameOptions.DEFAULT.from(origin));
     }
 
@@ -330,7 +370,8 @@ public final class Namespace implements AutoCloseable {
             Optional<DirectoryMove> contents = renames.rename(change, from, to, options);
             try {
                 Optional<SubscribeMetadataResponse> event = change.commit();
-                if (contents.isPresent()) renamePublisher.start(event.orElseThrow().getTsNs(), contents.get(), held.handOver());
+                if (contents.isPresent())
+                    renamePublisher.start(event.orElseThrow().getTsNs(), contents.get(), held.handOver());
                 return event;
             } catch (IOException unknown) {
                 if (contents.isPresent()) renamePublisher.startIfCommitted(contents.get(), held);
@@ -357,7 +398,8 @@ public final class Namespace implements AutoCloseable {
     /**
      * Like {@link #change}, but for S3 gateways, which authorize bypassing a GOVERNANCE mode object lock themselves.
      */
-    public <T> T changeObjects(Collection<EntryPath> paths, Transactional<T> body) throws NamespaceException, IOException {
+    public <T> T changeObjects(Collection<EntryPath> paths, Transactional<T> body)
+            throws NamespaceException, IOException {
         return change(paths, true, body);
     }
 
@@ -419,7 +461,8 @@ public final class Namespace implements AutoCloseable {
                 LockedTransaction change = new LockedTransaction(held, log, clock, DEFAULT_STEPS);
                 for (EntryPath path : paths) {
                     Optional<Entry> stored = change.entries.stored(path);
-                    if (stored.isPresent() && change.entries.isExpired(stored.get())) Deletes.expire(change, path, stored.get());
+                    if (stored.isPresent() && change.entries.isExpired(stored.get()))
+                        Deletes.expire(change, path, stored.get());
                 }
                 change.commit();
             }

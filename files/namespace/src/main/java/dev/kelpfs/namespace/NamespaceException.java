@@ -58,7 +58,12 @@ public final class NamespaceException extends Exception implements Rejection {
 
     /** Creates the exception for an object locked by the S3 gateway, or a directory containing one. */
     static NamespaceException locked(EntryPath object) {
-        return new NamespaceException(Reason.WRITE_ONCE, object + " is locked by a retention period or legal hold; see GetObjectRetention and GetObjectLegalHold on" + " the S3 gateway. Nothing was changed", true);
+        return new NamespaceException(
+                Reason.WRITE_ONCE,
+                object
+                        + " is locked by a retention period or legal hold; see GetObjectRetention and GetObjectLegalHold on"
+                        + " the S3 gateway. Nothing was changed",
+                true);
     }
 
     /** Returns whether the cause is an S3 Object Lock rather than a path rule. */

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 final class PathGuard {
     /** Tolerated clock skew between writers and the filer. */
     private static final long MAX_SKEW_SECONDS = 60;
+
     private static final int WRITABLE = 0222;
 
     private final Supplier<PathRules> rules;
@@ -38,12 +39,18 @@ final class PathGuard {
      */
     Entry protect(PathConf rule, Optional<Entry> current, Entry file, long nowSeconds) {
         if (!rule.getWorm() || EntryMode.isDirectory(file)) return file;
-        boolean isNew = current.isEmpty() || current.get().getWormEnforcedAtTsNs() != 0 || addsData(current, file)
+        boolean isNew = current.isEmpty()
+                || current.get().getWormEnforcedAtTsNs() != 0
+                || addsData(current, file)
                 || EntryRules.size(current.get()) != EntryRules.size(file);
         if (!isNew) return file;
         long modified = file.getAttributes().getMtime();
-        boolean isRecent = modified >= nowSeconds - rule.getWormGracePeriodSeconds() && modified <= nowSeconds + MAX_SKEW_SECONDS;
-        return isRecent ? file.toBuilder().setWormEnforcedAtTsNs(PathRules.modifiedNanos(file)).build()
+        boolean isRecent =
+                modified >= nowSeconds - rule.getWormGracePeriodSeconds() && modified <= nowSeconds + MAX_SKEW_SECONDS;
+        return isRecent
+                ? file.toBuilder()
+                        .setWormEnforcedAtTsNs(PathRules.modifiedNanos(file))
+                        .build()
                 : PathRules.protectedSince(file, nowSeconds);
     }
 
@@ -52,9 +59,13 @@ final class PathGuard {
      * convention ({@code chmod a-w}) on other write-once storage too.
      */
     static Entry protectReadOnly(PathConf rule, Optional<Entry> current, Entry next, long nowSeconds) {
-        boolean wasWritable = current.isPresent() && (current.get().getAttributes().getFileMode() & WRITABLE) != 0;
-        boolean isFinished = rule.getWorm() && !EntryMode.isDirectory(next) && next.getWormEnforcedAtTsNs() == 0
-                && wasWritable && (next.getAttributes().getFileMode() & WRITABLE) == 0;
+        boolean wasWritable =
+                current.isPresent() && (current.get().getAttributes().getFileMode() & WRITABLE) != 0;
+        boolean isFinished = rule.getWorm()
+                && !EntryMode.isDirectory(next)
+                && next.getWormEnforcedAtTsNs() == 0
+                && wasWritable
+                && (next.getAttributes().getFileMode() & WRITABLE) == 0;
         return isFinished ? PathRules.protectedSince(next, nowSeconds) : next;
     }
 
@@ -66,7 +77,9 @@ final class PathGuard {
      */
     static Entry keepProtection(PathConf rule, Optional<Entry> shared, Entry next) {
         if (rule.getWorm() || next.getHardLinkCounter() <= 1) return next;
-        return next.toBuilder().setWormEnforcedAtTsNs(shared.map(Entry::getWormEnforcedAtTsNs).orElse(0L)).build();
+        return next.toBuilder()
+                .setWormEnforcedAtTsNs(shared.map(Entry::getWormEnforcedAtTsNs).orElse(0L))
+                .build();
     }
 
     /** Returns whether any rule stores data in this collection. */
@@ -79,7 +92,8 @@ final class PathGuard {
      *
      * @throws NamespaceException if the entry must not be written now
      */
-    void requireWritable(EntryPath path, PathConf rule, Optional<Entry> current, Entry next, long nowSeconds) throws NamespaceException {
+    void requireWritable(EntryPath path, PathConf rule, Optional<Entry> current, Entry next, long nowSeconds)
+            throws NamespaceException {
         if (current.isPresent()) {
             requireChangeable(path, current.get(), nowSeconds);
             // A locked object's metadata may change; the S3 gateway enforces its own rules for that.
@@ -89,7 +103,8 @@ final class PathGuard {
         requireOneName(path, rule, current, next);
         int maxNameBytes = rule.getMaxFileNameLength();
         if (maxNameBytes > 0 && next.getNameBytes().size() > maxNameBytes) {
-            throw new NamespaceException(Reason.NAME_TOO_LONG, path.name() + "; the limit for this path is " + maxNameBytes + " bytes");
+            throw new NamespaceException(
+                    Reason.NAME_TOO_LONG, path.name() + "; the limit for this path is " + maxNameBytes + " bytes");
         }
         // A client replacing a file may truncate it first, and would otherwise be rejected only after that.
         boolean isChanged = current.isPresent() && !next.hasRemoteEntry() && hasOtherData(current.get(), next);
@@ -106,8 +121,10 @@ final class PathGuard {
     void requireShared(EntryPath path, Optional<Entry> shared, Entry next, long nowSeconds) throws NamespaceException {
         if (shared.isEmpty() || !HardLinks.changes(shared.get(), next)) return;
         if (rules.get().isWriteOnceAnywhere(shared.get(), nowSeconds)) {
-            throw new NamespaceException(Reason.WRITE_ONCE,
-                    path + " is a hard link to a write-once file that is still under retention;" + " copy the file to modify it");
+            throw new NamespaceException(
+                    Reason.WRITE_ONCE,
+                    path + " is a hard link to a write-once file that is still under retention;"
+                            + " copy the file to modify it");
         }
         boolean isLocked = ObjectLockRules.protects(shared.get(), nowSeconds, true);
         if (isLocked && hasOtherData(shared.get(), next)) throw NamespaceException.locked(path);
@@ -125,7 +142,8 @@ final class PathGuard {
             public boolean enter(EntryPath path, Entry entry) throws NamespaceException {
                 EntryPath next = path.moved(from, to);
                 PathConf rule = rule(next);
-                if (rule.getReadOnly()) throw new NamespaceException(Reason.READ_ONLY, rules.get().describeReadOnly(rule));
+                if (rule.getReadOnly())
+                    throw new NamespaceException(Reason.READ_ONLY, rules.get().describeReadOnly(rule));
                 requireOneName(next, rule, Optional.empty(), entry);
                 return !EntryMode.isDirectory(entry) || rules.get().mayRejectBelow(next);
             }
@@ -138,11 +156,15 @@ final class PathGuard {
     /**
      * Checks that a protected file is not hard-linked elsewhere, which would let it be modified through the other name.
      */
-    private static void requireOneName(EntryPath path, PathConf rule, Optional<Entry> current, Entry next) throws NamespaceException {
+    private static void requireOneName(EntryPath path, PathConf rule, Optional<Entry> current, Entry next)
+            throws NamespaceException {
         if (!rule.getReadOnly() && !rule.getWorm()) return;
-        int known = current.filter(old -> old.getHardLinkId().equals(next.getHardLinkId())).map(Entry::getHardLinkCounter).orElse(1);
+        int known = current.filter(old -> old.getHardLinkId().equals(next.getHardLinkId()))
+                .map(Entry::getHardLinkCounter)
+                .orElse(1);
         if (next.getHardLinkId().isEmpty() || next.getHardLinkCounter() <= Math.max(1, known)) return;
-        throw new NamespaceException(rule.getReadOnly() ? Reason.READ_ONLY : Reason.WRITE_ONCE,
+        throw new NamespaceException(
+                rule.getReadOnly() ? Reason.READ_ONLY : Reason.WRITE_ONCE,
                 path + " cannot be hard-linked, because it could then be modified through its other names");
     }
 
@@ -154,7 +176,8 @@ final class PathGuard {
     void requireRemovable(EntryPath path, Entry entry, LockedTransaction change) throws NamespaceException {
         long now = change.entries.nowSeconds();
         requireChangeable(path, entry, now);
-        if (!buckets.isInUpload(path) && ObjectLockRules.protects(entry, now, change.isFromGateway())) throw NamespaceException.locked(path);
+        if (!buckets.isInUpload(path) && ObjectLockRules.protects(entry, now, change.isFromGateway()))
+            throw NamespaceException.locked(path);
     }
 
     /**
@@ -188,10 +211,14 @@ final class PathGuard {
     }
 
     private boolean mayProtectBelow(EntryPath directory, Entries entries) throws IOException {
-        boolean hasBuckets = buckets.directory().equals(directory) || buckets.directory().isBelow(directory);
+        boolean hasBuckets =
+                buckets.directory().equals(directory) || buckets.directory().isBelow(directory);
         if (hasBuckets || rules.get().mayProtectBelow(directory)) return true;
         Optional<String> bucket = buckets.isBucket(directory) ? Optional.of(directory.name()) : buckets.of(directory);
-        return bucket.isPresent() && entries.find(buckets.directory().child(bucket.get())).filter(BucketPaths::hasLocks).isPresent();
+        return bucket.isPresent()
+                && entries.find(buckets.directory().child(bucket.get()))
+                        .filter(BucketPaths::hasLocks)
+                        .isPresent();
     }
 
     /** Returns whether the data differs. Appends and partial overwrites count, not just replacing the whole content. */
@@ -202,7 +229,8 @@ final class PathGuard {
 
     private static boolean addsData(Optional<Entry> current, Entry next) {
         if (current.isEmpty()) return true;
-        if (!next.getContent().isEmpty() && !next.getContent().equals(current.get().getContent())) return true;
+        if (!next.getContent().isEmpty()
+                && !next.getContent().equals(current.get().getContent())) return true;
         Set<FileChunk> known = new HashSet<>(current.get().getChunksList());
         return next.getChunksList().stream().anyMatch(chunk -> !known.contains(chunk));
     }

@@ -145,8 +145,10 @@ final class PathLocks {
 
     private Held acquire(Set<String> keys) throws NamespaceException, IOException {
         try {
-            return acquire(keys, LOCK_TIMEOUT).orElseThrow(() -> new NamespaceException(
-                    Reason.BUSY, keys + " locked by another change for " + LOCK_TIMEOUT.toSeconds() + " s; try again"));
+            return acquire(keys, LOCK_TIMEOUT)
+                    .orElseThrow(() -> new NamespaceException(
+                            Reason.BUSY,
+                            keys + " locked by another change for " + LOCK_TIMEOUT.toSeconds() + " s; try again"));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + keys);
@@ -183,7 +185,8 @@ final class PathLocks {
         }
     }
 
-    private boolean take(String key, boolean exclusive, Duration limit, List<Acquired> taken) throws InterruptedException {
+    private boolean take(String key, boolean exclusive, Duration limit, List<Acquired> taken)
+            throws InterruptedException {
         Node node = nodes.compute(key, (unused, known) -> {
             Node used = known == null ? new Node() : known;
             used.users++;
@@ -191,7 +194,8 @@ final class PathLocks {
         });
         long stamp = 0;
         try {
-            stamp = exclusive ? node.lock.tryWriteLock(limit.toNanos(), TimeUnit.NANOSECONDS)
+            stamp = exclusive
+                    ? node.lock.tryWriteLock(limit.toNanos(), TimeUnit.NANOSECONDS)
                     : node.lock.tryReadLock(limit.toNanos(), TimeUnit.NANOSECONDS);
         } finally {
             if (stamp == 0) leave(key);

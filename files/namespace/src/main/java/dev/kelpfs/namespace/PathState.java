@@ -1,9 +1,9 @@
 package dev.kelpfs.namespace;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.changelog.EntryVersion;
 import dev.kelpfs.namespace.changelog.Origin;
-import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.wire.filer.Entry;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,13 @@ import java.util.Optional;
  * @param linkState the state shared by that link's other names; empty if there are none
  */
 public record PathState(
-        EntryPath path, Optional<Entry> entry, EntryVersion version, Origin origin, List<String> renamedPaths,
-        ByteString linkId, ByteString linkState) {
+        EntryPath path,
+        Optional<Entry> entry,
+        EntryVersion version,
+        Origin origin,
+        List<String> renamedPaths,
+        ByteString linkId,
+        ByteString linkState) {
     public PathState {
         renamedPaths = List.copyOf(renamedPaths);
     }

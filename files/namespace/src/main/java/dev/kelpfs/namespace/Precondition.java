@@ -11,10 +11,11 @@ import java.util.Optional;
  */
 @FunctionalInterface
 public interface Precondition {
-    Precondition NONE = current -> { };
+    Precondition NONE = current -> {};
 
     Precondition ABSENT = current -> {
-        if (ImpliedDirectory.hide(current).isPresent()) throw new NamespaceException(Reason.ALREADY_EXISTS, current.get().getName());
+        if (ImpliedDirectory.hide(current).isPresent())
+            throw new NamespaceException(Reason.ALREADY_EXISTS, current.get().getName());
     };
 
     /**

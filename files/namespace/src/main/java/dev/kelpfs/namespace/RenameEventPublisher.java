@@ -1,9 +1,9 @@
 package dev.kelpfs.namespace;
 
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
-import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.Journal;
 import dev.kelpfs.namespace.store.JournalRecord;
@@ -51,7 +51,8 @@ final class RenameEventPublisher implements AutoCloseable {
     }
 
     static ExecutorService threads() {
-        return Executors.newFixedThreadPool(MAX_CONCURRENT, Thread.ofVirtual().name("kelp-filer-move-", 0).factory());
+        return Executors.newFixedThreadPool(
+                MAX_CONCURRENT, Thread.ofVirtual().name("kelp-filer-move-", 0).factory());
     }
 
     /** Resumes unfinished work after a filer restart. Must be called before any change. */
@@ -116,8 +117,12 @@ final class RenameEventPublisher implements AutoCloseable {
             try {
                 return step.run();
             } catch (IOException | NamespaceException failed) {
-                LOG.error("failed to publish events for the contents of {} (renamed to {}); retrying in {} s: {}",
-                        move.getFrom(), move.getTo(), RETRY_SECONDS, failed.getMessage());
+                LOG.error(
+                        "failed to publish events for the contents of {} (renamed to {}); retrying in {} s: {}",
+                        move.getFrom(),
+                        move.getTo(),
+                        RETRY_SECONDS,
+                        failed.getMessage());
                 TimeUnit.SECONDS.sleep(RETRY_SECONDS);
             }
         }
@@ -128,7 +133,8 @@ final class RenameEventPublisher implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) LOG.warn("rename event publisher did not stop in time");
+            if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                LOG.warn("rename event publisher did not stop in time");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -166,7 +172,8 @@ final class RenameEventPublisher implements AutoCloseable {
         public boolean enter(EntryPath path, Entry entry) throws IOException {
             transaction.announceMove(path.moved(to, from), path, entry, origin);
             if (++events < EVENTS_PER_TRANSACTION) return true;
-            DirectoryMove checkpoint = move.toBuilder().setAnnounced(path.toString()).build();
+            DirectoryMove checkpoint =
+                    move.toBuilder().setAnnounced(path.toString()).build();
             transaction.addToJournal(new StoreChange.Append(Journal.MOVES, number, checkpoint.toByteString()));
             log.commit(transaction);
             move = checkpoint;

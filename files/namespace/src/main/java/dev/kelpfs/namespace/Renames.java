@@ -1,14 +1,13 @@
 package dev.kelpfs.namespace;
 
-import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.NamespaceException.Reason;
+import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.DirectoryMove;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** Renames entries. A directory moves atomically with all its contents, regardless of their number. */
@@ -33,15 +32,22 @@ final class Renames {
     Optional<DirectoryMove> rename(LockedTransaction change, EntryPath from, EntryPath to, RenameOptions options)
             throws NamespaceException, IOException {
         Origin origin = options.origin();
-        if (from.isRoot() || to.isRoot()) throw new NamespaceException(Reason.INVALID, "cannot rename or replace the root");
-        if (to.isBelow(from)) throw new NamespaceException(Reason.INVALID, "cannot move " + from + " into itself (" + to + ")");
+        if (from.isRoot() || to.isRoot())
+            throw new NamespaceException(Reason.INVALID, "cannot rename or replace the root");
+        if (to.isBelow(from))
+            throw new NamespaceException(Reason.INVALID, "cannot move " + from + " into itself (" + to + ")");
         Entry source = change.entries.find(from).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, from));
         buckets.requireMove(from, to, EntryMode.isDirectory(source));
         if (from.equals(to)) return Optional.empty();
         long now = change.entries.nowSeconds();
         guard.requireRemovable(from, source, change);
         if (EntryMode.isDirectory(source)) guard.requireRemovableBelow(from, change);
-        guard.requireWritable(to, guard.rule(to), Optional.empty(), source.toBuilder().setName(to.name()).build(), now);
+        guard.requireWritable(
+                to,
+                guard.rule(to),
+                Optional.empty(),
+                source.toBuilder().setName(to.name()).build(),
+                now);
         if (EntryMode.isDirectory(source)) guard.requireMovableBelow(from, to, change.entries);
 
         if (!options.createsParents()) Writes.requireDirectoryAbove(change, to);
@@ -49,7 +55,8 @@ final class Renames {
         options.target().check(target);
         if (target.isPresent() && !options.replaces()) throw new NamespaceException(Reason.ALREADY_EXISTS, to);
         if (target.isPresent() && EntryMode.isDirectory(target.get()) != EntryMode.isDirectory(source)) {
-            throw new NamespaceException(EntryMode.isDirectory(target.get()) ? Reason.IS_DIRECTORY : Reason.IS_FILE, to);
+            throw new NamespaceException(
+                    EntryMode.isDirectory(target.get()) ? Reason.IS_DIRECTORY : Reason.IS_FILE, to);
         }
         if (!change.entries.isEmpty(to)) throw new NamespaceException(Reason.NOT_EMPTY, to);
         // Only expired entries can remain at the destination.
@@ -63,7 +70,10 @@ final class Renames {
         change.steps().move(from, to, source, moved, origin);
         if (!hasContents) return Optional.empty();
         DirectoryMove contents = DirectoryMove.newBuilder()
-                .setFrom(from.toString()).setTo(to.toString()).addAllSignatures(origin.signatures()).build();
+                .setFrom(from.toString())
+                .setTo(to.toString())
+                .addAllSignatures(origin.signatures())
+                .build();
         change.steps().announceLater(contents);
         return Optional.of(contents);
     }
@@ -74,6 +84,9 @@ final class Renames {
      */
     private static Entry withCtime(Entry entry, Instant now) {
         return entry.toBuilder()
-                .setAttributes(entry.getAttributes().toBuilder().setCtime(now.getEpochSecond()).setCtimeNs(now.getNano())).build();
+                .setAttributes(entry.getAttributes().toBuilder()
+                        .setCtime(now.getEpochSecond())
+                        .setCtimeNs(now.getNano()))
+                .build();
     }
 }

@@ -2,11 +2,11 @@ package dev.kelpfs.namespace;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import dev.kelpfs.entry.EntryCodec;
+import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.EntryVersion;
-import dev.kelpfs.entry.EntryCodec;
-import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Arrays;
@@ -19,7 +19,8 @@ import java.util.Optional;
  */
 final class ReplicatedStates {
     /** Tie-breaker for two entries whose write times are unknown. */
-    private static final Comparator<Entry> WITHOUT_VERSION = Comparator.<Entry>comparingLong(entry -> entry.getAttributes().getMtime())
+    private static final Comparator<Entry> WITHOUT_VERSION = Comparator.<Entry>comparingLong(
+                    entry -> entry.getAttributes().getMtime())
             .thenComparingInt(entry -> entry.getAttributes().getMtimeNs())
             .thenComparing(ReplicatedStates::bytes, Arrays::compareUnsigned);
 
@@ -47,8 +48,16 @@ final class ReplicatedStates {
         change.steps().replicate(path, state.version());
         if (state.entry().isPresent()) put(change, path, state.entry().get(), current, state);
         // Do this even if there was no local entry, because the filers following this one need the delete.
-        else change.steps().delete(path, current.orElse(Entry.newBuilder().setName(path.name()).build()), false, state.origin());
-        if (!state.linkId().isEmpty() && isNewerLink(state, state.linkId())) change.steps().putValue(state.linkId(), state.linkState());
+        else
+            change.steps()
+                    .delete(
+                            path,
+                            current.orElse(
+                                    Entry.newBuilder().setName(path.name()).build()),
+                            false,
+                            state.origin());
+        if (!state.linkId().isEmpty() && isNewerLink(state, state.linkId()))
+            change.steps().putValue(state.linkId(), state.linkState());
         return PathState.Outcome.APPLIED;
     }
 

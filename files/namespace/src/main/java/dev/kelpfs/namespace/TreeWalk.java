@@ -36,7 +36,9 @@ final class TreeWalk {
         }
 
         boolean hasNext() throws IOException {
-            if (!page.hasNext()) page = entries.page(path, NameRange.after(last), PAGE_ENTRIES, pageBytes).iterator();
+            if (!page.hasNext())
+                page = entries.page(path, NameRange.after(last), PAGE_ENTRIES, pageBytes)
+                        .iterator();
             return page.hasNext();
         }
 
@@ -52,7 +54,8 @@ final class TreeWalk {
     }
 
     /** Visits everything below the directory, but not the directory itself. */
-    static void below(EntryPath directory, Entries entries, TreeVisitor visitor) throws NamespaceException, IOException {
+    static void below(EntryPath directory, Entries entries, TreeVisitor visitor)
+            throws NamespaceException, IOException {
         TreeWalk walk = new TreeWalk(entries);
         walk.levels.push(walk.new Level(directory, Entry.getDefaultInstance(), ""));
         walk.run(visitor);
@@ -66,7 +69,8 @@ final class TreeWalk {
         for (EntryPath path = entered; path.isBelow(directory); path = path.parent()) ancestors.push(path);
         EntryPath above = directory;
         for (EntryPath next : ancestors) {
-            walk.levels.push(walk.new Level(above, entries.stored(above).orElse(Entry.getDefaultInstance()), next.name()));
+            walk.levels.push(
+                    walk.new Level(above, entries.stored(above).orElse(Entry.getDefaultInstance()), next.name()));
             above = next;
         }
         walk.levels.push(walk.new Level(above, entries.stored(above).orElse(Entry.getDefaultInstance()), ""));

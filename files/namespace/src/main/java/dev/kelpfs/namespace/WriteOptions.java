@@ -12,9 +12,15 @@ import dev.kelpfs.namespace.changelog.Origin;
  * @param isSameContent whether the new chunks have the same content as the old ones; path rules never reject such a
  *     change
  */
-public record WriteOptions(Precondition precondition, Parents parents, boolean durable, boolean isComplete, boolean isSameContent,
+public record WriteOptions(
+        Precondition precondition,
+        Parents parents,
+        boolean durable,
+        boolean isComplete,
+        boolean isSameContent,
         Origin origin) {
-    public static final WriteOptions DEFAULT = new WriteOptions(Precondition.NONE, Parents.CREATED, false, false, false, Origin.LOCAL);
+    public static final WriteOptions DEFAULT =
+            new WriteOptions(Precondition.NONE, Parents.CREATED, false, false, false, Origin.LOCAL);
 
     public WriteOptions onlyIf(Precondition holds) {
         return new WriteOptions(precondition.and(holds), parents, durable, isComplete, isSameContent, origin);

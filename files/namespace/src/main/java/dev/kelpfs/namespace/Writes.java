@@ -40,24 +40,29 @@ final class Writes {
     Entry write(LockedTransaction change, EntryPath path, EntryEdit edit, WriteOptions options, boolean alwaysNotify)
             throws NamespaceException, IOException {
         change.held.require(path);
-        if (options.parents() != Parents.IGNORED && !path.parent().isRoot()) change.steps().readAhead(List.of(path, path.parent()));
+        if (options.parents() != Parents.IGNORED && !path.parent().isRoot())
+            change.steps().readAhead(List.of(path, path.parent()));
         Optional<Entry> current = change.entries.find(path);
         if (current.isPresent()) change.held.requireLink(current.get());
         options.precondition().check(current);
         PathConf rule = guard.rule(path);
         Entry wanted = ImpliedDirectory.unmark(edit.apply(current));
         change.held.requireLink(wanted);
-        Optional<Entry> shared = options.isSameContent() ? Optional.empty() : HardLinks.ofOtherNames(change.entries, current, wanted);
+        Optional<Entry> shared =
+                options.isSameContent() ? Optional.empty() : HardLinks.ofOtherNames(change.entries, current, wanted);
         Entry ruled = options.isSameContent() ? wanted : PathGuard.keepProtection(rule, shared, wanted);
         Entry sent = options.isComplete() ? guard.protect(rule, current, ruled, change.entries.nowSeconds()) : ruled;
         // Internal maintenance sets the TTL itself, and a new hard link must not make a file with other names expire.
         boolean keepsTtl = options.isSameContent() || (current.isEmpty() && shared.isPresent());
         int ttlSeconds = keepsTtl ? sent.getAttributes().getTtlSec() : ttl.ofEntry(path, sent, current, change.entries);
         Entry all = EntryRules.accept(path, sent, current, ttlSeconds, change.entries.nowSeconds());
-        Entry visible = options.isSameContent() ? EntryRules.withoutHidden(all)
+        Entry visible = options.isSameContent()
+                ? EntryRules.withoutHidden(all)
                 : PathGuard.protectReadOnly(rule, current, EntryRules.withoutHidden(all), change.entries.nowSeconds());
-        Entry next = buckets.isBucket(path) && current.filter(BucketPaths::sharesCollection).isPresent()
-                ? BucketPaths.sharingCollection(visible) : visible;
+        Entry next = buckets.isBucket(path)
+                        && current.filter(BucketPaths::sharesCollection).isPresent()
+                ? BucketPaths.sharingCollection(visible)
+                : visible;
         if (!alwaysNotify && current.isPresent() && current.get().equals(next)) return next;
         if (!options.isSameContent()) {
             guard.requireWritable(path, rule, current, next, change.entries.nowSeconds());
@@ -70,8 +75,8 @@ final class Writes {
         if (current.isPresent()) change.steps().replace(path, current.get(), stored, options.origin());
         else change.steps().create(path, stored, options.origin());
         List<FileChunk> candidates = new ArrayList<>(all == visible ? List.of() : all.getChunksList());
-        boolean isUnneeded = HardLinks.replaced(
-                change.steps(), current, stored, change.entries.nowSeconds(), change.isFollowed());
+        boolean isUnneeded =
+                HardLinks.replaced(change.steps(), current, stored, change.entries.nowSeconds(), change.isFollowed());
         if (isUnneeded) current.ifPresent(old -> candidates.addAll(old.getChunksList()));
         List<FileChunk> dropped = EntryRules.dropped(candidates, stored);
         boolean keepsData = rule.getDisableChunkDeletion() && !options.isSameContent();
@@ -86,11 +91,14 @@ final class Writes {
      *
      * @param first the entry whose write creates the directory
      */
-    private Entry newDirectory(LockedTransaction change, EntryPath path, Entry directory, Entry first) throws NamespaceException, IOException {
+    private Entry newDirectory(LockedTransaction change, EntryPath path, Entry directory, Entry first)
+            throws NamespaceException, IOException {
         if (!buckets.isBucket(path)) return directory;
         requireNoOldData(change, path, first);
         try {
-            return data.files(path.name()) <= first.getChunksCount() ? directory : BucketPaths.sharingCollection(directory);
+            return data.files(path.name()) <= first.getChunksCount()
+                    ? directory
+                    : BucketPaths.sharingCollection(directory);
         } catch (IOException unknown) {
             return BucketPaths.sharingCollection(directory);
         }
@@ -103,15 +111,21 @@ final class Writes {
      * @param first the entry whose write creates the bucket; its data is lost if it was stored before the older bucket
      *     was deleted
      */
-    private void requireNoOldData(LockedTransaction change, EntryPath newDirectory, Entry first) throws NamespaceException, IOException {
+    private void requireNoOldData(LockedTransaction change, EntryPath newDirectory, Entry first)
+            throws NamespaceException, IOException {
         DroppedCollections dropped = change.droppedCollections();
         if (!dropped.awaitDeleted(newDirectory.name())) {
-            throw new NamespaceException(Reason.BUSY, "data of deleted bucket \"" + newDirectory.name() + "\" is still being removed, which requires a master and the volume servers;" + " try again later or use another name");
+            throw new NamespaceException(
+                    Reason.BUSY,
+                    "data of deleted bucket \"" + newDirectory.name()
+                            + "\" is still being removed, which requires a master and the volume servers;"
+                            + " try again later or use another name");
         }
         for (FileChunk chunk : first.getChunksList()) {
             if (!dropped.isDroppedSince(newDirectory.name(), chunk.getModifiedTsNs())) continue;
             throw new NamespaceException(
-                    Reason.NOT_FOUND, "bucket \"" + newDirectory.name() + "\" was deleted while the file was being stored");
+                    Reason.NOT_FOUND,
+                    "bucket \"" + newDirectory.name() + "\" was deleted while the file was being stored");
         }
     }
 
@@ -125,7 +139,7 @@ final class Writes {
                 createParents(change, path, entry, options.origin());
             }
             case REQUIRED -> requireDirectoryAbove(change, path);
-            case IGNORED -> { }
+            case IGNORED -> {}
         }
     }
 
@@ -133,11 +147,13 @@ final class Writes {
     static void requireDirectoryAbove(LockedTransaction change, EntryPath path) throws NamespaceException, IOException {
         EntryPath directory = path.parent();
         if (directory.isRoot()) return;
-        Entry above = change.entries.find(directory).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, directory));
+        Entry above =
+                change.entries.find(directory).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, directory));
         if (!EntryMode.isDirectory(above)) throw new NamespaceException(Reason.IS_FILE, directory);
     }
 
-    private static void requireNoFileAbove(LockedTransaction change, EntryPath path) throws NamespaceException, IOException {
+    private static void requireNoFileAbove(LockedTransaction change, EntryPath path)
+            throws NamespaceException, IOException {
         for (EntryPath parent = path.parent(); !parent.isRoot(); parent = parent.parent()) {
             Optional<Entry> above = change.entries.find(parent);
             if (above.isEmpty()) continue;
@@ -146,13 +162,18 @@ final class Writes {
         }
     }
 
-    private enum ParentKind { ORDINARY, IMPLIED, REPLICATED }
+    private enum ParentKind {
+        ORDINARY,
+        IMPLIED,
+        REPLICATED
+    }
 
     /**
      * Creates missing parent directories, top down. An ancestor that is a file becomes a directory, unless it has a
      * TTL.
      */
-    void createParents(LockedTransaction change, EntryPath path, Entry child, Origin origin) throws NamespaceException, IOException {
+    void createParents(LockedTransaction change, EntryPath path, Entry child, Origin origin)
+            throws NamespaceException, IOException {
         createParents(change, path, child, origin, ParentKind.ORDINARY);
     }
 
@@ -181,14 +202,20 @@ final class Writes {
             // Directories do not expire, so one converted from such a file would be left with unreadable data.
             boolean hasTtl = file.isPresent() && Expiry.secondsLeft(file.get(), change.entries.nowSeconds()) > 0;
             if (hasTtl && kind != ParentKind.REPLICATED) {
-                throw new NamespaceException(Reason.INVALID, parent + " is a file with a TTL; nothing can be stored below it");
+                throw new NamespaceException(
+                        Reason.INVALID, parent + " is a file with a TTL; nothing can be stored below it");
             }
             if (file.isPresent() && !hasTtl) {
                 Entry directory = ImpliedDirectory.unmark(EntryRules.asDirectory(file.get()));
                 change.steps().createParent(parent, newDirectory(change, parent, directory, child), origin);
             } else {
-                Entry newDirectory = newDirectory(change, parent, EntryRules.parentOf(child, parent, change.entries.nowSeconds()), child);
-                change.steps().createParent(parent, kind == ParentKind.IMPLIED ? ImpliedDirectory.mark(parent, newDirectory) : newDirectory, origin);
+                Entry newDirectory = newDirectory(
+                        change, parent, EntryRules.parentOf(child, parent, change.entries.nowSeconds()), child);
+                change.steps()
+                        .createParent(
+                                parent,
+                                kind == ParentKind.IMPLIED ? ImpliedDirectory.mark(parent, newDirectory) : newDirectory,
+                                origin);
             }
         }
     }

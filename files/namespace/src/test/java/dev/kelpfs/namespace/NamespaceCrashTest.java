@@ -2,11 +2,11 @@ package dev.kelpfs.namespace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.TreeModel.Node;
+import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.CrashingStore;
 import dev.kelpfs.namespace.store.EntryStore;
@@ -56,26 +56,27 @@ class NamespaceCrashTest {
         MemoryStore disk = new MemoryStore();
         CrashingStore store = new CrashingStore(disk, lastWrite, isApplied);
         return new Run(seed, seed + ", write " + lastWrite + (isApplied ? " applied" : " lost"), new Disk() {
-            @Override
-            public EntryStore first() {
-                return store;
-            }
+                    @Override
+                    public EntryStore first() {
+                        return store;
+                    }
 
-            @Override
-            public boolean hasCrashed() {
-                return store.hasCrashed();
-            }
+                    @Override
+                    public boolean hasCrashed() {
+                        return store.hasCrashed();
+                    }
 
-            @Override
-            public long writes() {
-                return store.writes();
-            }
+                    @Override
+                    public long writes() {
+                        return store.writes();
+                    }
 
-            @Override
-            public EntryStore reopen() {
-                return disk;
-            }
-        }).operations();
+                    @Override
+                    public EntryStore reopen() {
+                        return disk;
+                    }
+                })
+                .operations();
     }
 
     /** Runs the same test on a database that writes one row at a time, crashing the filer at every row. */
@@ -92,26 +93,27 @@ class NamespaceCrashTest {
         MemoryRows database = new MemoryRows(1);
         MemoryRows.Connection connection = database.connect(lastRow);
         return new Run(seed, seed + ", row " + lastRow, new Disk() {
-            @Override
-            public EntryStore first() throws IOException {
-                return MemoryRows.open(connection);
-            }
+                    @Override
+                    public EntryStore first() throws IOException {
+                        return MemoryRows.open(connection);
+                    }
 
-            @Override
-            public boolean hasCrashed() {
-                return connection.isBroken();
-            }
+                    @Override
+                    public boolean hasCrashed() {
+                        return connection.isBroken();
+                    }
 
-            @Override
-            public long writes() {
-                return connection.writes();
-            }
+                    @Override
+                    public long writes() {
+                        return connection.writes();
+                    }
 
-            @Override
-            public EntryStore reopen() throws IOException {
-                return database.open();
-            }
-        }).operations();
+                    @Override
+                    public EntryStore reopen() throws IOException {
+                        return database.open();
+                    }
+                })
+                .operations();
     }
 
     /** The metadata store, together with the process that crashes. */
@@ -131,6 +133,7 @@ class NamespaceCrashTest {
         private final Disk process;
         /** The most recently opened store. */
         private EntryStore disk;
+
         private final SplittableRandom random;
         private final String name;
         private final TreeModel model = new TreeModel();
@@ -172,7 +175,12 @@ class NamespaceCrashTest {
 
         private Namespace open(EntryStore opened) throws IOException {
             ChangeLog log = ChangeLog.open(opened, InstantSource.system(), new Random(1));
-            return Namespace.open(opened, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
+            return Namespace.open(
+                    opened,
+                    log,
+                    InstantSource.system(),
+                    new BucketPaths(EntryPath.parse("/buckets")),
+                    () -> PathRules.NONE);
         }
 
         private String operate(Namespace namespace) throws IOException {
@@ -181,24 +189,40 @@ class NamespaceCrashTest {
             return switch (random.nextInt(10)) {
                 case 0, 1, 2 -> {
                     Node file = new Node(false, List.of(++chunks, ++chunks));
-                    yield check("create " + path, model.create(path, file),
+                    yield check(
+                            "create " + path,
+                            model.create(path, file),
                             () -> namespace.create(path, entry(file), WriteOptions.DEFAULT));
                 }
                 case 3 -> {
                     Node directory = new Node(true, List.of());
-                    yield check("mkdir " + path, model.create(path, directory),
+                    yield check(
+                            "mkdir " + path,
+                            model.create(path, directory),
                             () -> namespace.create(path, entry(directory), WriteOptions.DEFAULT));
                 }
                 case 4, 5 -> {
                     long chunk = ++chunks;
-                    yield check("append " + path, model.append(path, chunk),
+                    yield check(
+                            "append " + path,
+                            model.append(path, chunk),
                             () -> namespace.append(path, List.of(chunk(chunk)), WriteOptions.DEFAULT));
                 }
-                case 6 -> check("delete " + path, model.delete(path, false), () -> namespace.delete(path, DeleteOptions.DEFAULT));
-                case 7 -> check("delete all " + path, model.delete(path, true),
-                        () -> namespace.delete(path, DeleteOptions.DEFAULT.recursively()));
-                default -> check("rename " + path + " " + other, model.rename(path, other),
-                        () -> namespace.rename(path, other, Origin.LOCAL));
+                case 6 ->
+                    check(
+                            "delete " + path,
+                            model.delete(path, false),
+                            () -> namespace.delete(path, DeleteOptions.DEFAULT));
+                case 7 ->
+                    check(
+                            "delete all " + path,
+                            model.delete(path, true),
+                            () -> namespace.delete(path, DeleteOptions.DEFAULT.recursively()));
+                default ->
+                    check(
+                            "rename " + path + " " + other,
+                            model.rename(path, other),
+                            () -> namespace.rename(path, other, Origin.LOCAL));
             };
         }
 
@@ -211,14 +235,17 @@ class NamespaceCrashTest {
                 operation.run();
                 assertThat(isPossible).as(name + ": " + what + " succeeded").isTrue();
             } catch (NamespaceException rejected) {
-                assertThat(isPossible).as(name + ": " + what + " was rejected: " + rejected.getMessage()).isFalse();
+                assertThat(isPossible)
+                        .as(name + ": " + what + " was rejected: " + rejected.getMessage())
+                        .isFalse();
             }
             return what;
         }
 
         private EntryPath path() {
             StringBuilder path = new StringBuilder();
-            for (int depth = random.nextInt(1, 4); depth > 0; depth--) path.append('/').append((char) ('a' + random.nextInt(3)));
+            for (int depth = random.nextInt(1, 4); depth > 0; depth--)
+                path.append('/').append((char) ('a' + random.nextInt(3)));
             return EntryPath.parse(path.toString());
         }
 
@@ -234,16 +261,24 @@ class NamespaceCrashTest {
                     // Only a recursive delete may be partially applied.
                     List<String> rest = now.lines().toList();
                     assertThat(before.toString().lines()).as(what).containsAll(rest);
-                    assertThat(rest).as(what).containsAll(model.toString().lines().toList());
-                    assertThat(model.nodes.size()).as(what + " something was deleted").isLessThan(before.nodes.size());
+                    assertThat(rest)
+                            .as(what)
+                            .containsAll(model.toString().lines().toList());
+                    assertThat(model.nodes.size())
+                            .as(what + " something was deleted")
+                            .isLessThan(before.nodes.size());
                 }
-                assertThat(replayEvents().toString()).as(what + ", as replayed from events").isEqualTo(now);
+                assertThat(replayEvents().toString())
+                        .as(what + ", as replayed from events")
+                        .isEqualTo(now);
                 checkData(what, now);
             }
         }
 
         private void awaitRenameEvents() throws Exception {
-            Await.until("events for the contents of renamed directories are published", Duration.ofSeconds(60),
+            Await.until(
+                    "events for the contents of renamed directories are published",
+                    Duration.ofSeconds(60),
                     () -> process.hasCrashed() && !isRecovering || disk.lastNumber(Journal.MOVES) == 0);
         }
 
@@ -253,11 +288,18 @@ class NamespaceCrashTest {
             ChangeLog.open(disk, InstantSource.system(), new Random(1)).read(0, event -> {
                 EventNotification change = event.getEventNotification();
                 if (change.hasOldEntry()) {
-                    EntryPath old = EntryPath.of(event.getDirectory(), change.getOldEntry().getName());
-                    assertThat(copy.nodes.remove(old)).as(name + ": " + old + " existed before its delete event").isNotNull();
+                    EntryPath old = EntryPath.of(
+                            event.getDirectory(), change.getOldEntry().getName());
+                    assertThat(copy.nodes.remove(old))
+                            .as(name + ": " + old + " existed before its delete event")
+                            .isNotNull();
                 }
                 if (change.hasNewEntry()) {
-                    copy.nodes.put(EntryPath.of(change.getNewParentPath(), change.getNewEntry().getName()), node(change.getNewEntry()));
+                    copy.nodes.put(
+                            EntryPath.of(
+                                    change.getNewParentPath(),
+                                    change.getNewEntry().getName()),
+                            node(change.getNewEntry()));
                 }
                 return true;
             });
@@ -268,7 +310,9 @@ class NamespaceCrashTest {
             TreeSet<Long> unneeded = new TreeSet<>();
             disk.read(Journal.DELETIONS, 0, record -> {
                 try {
-                    DataDeletion.parseFrom(record.bytes()).getChunksList().forEach(chunk -> unneeded.add(chunk.getFid().getFileKey()));
+                    DataDeletion.parseFrom(record.bytes())
+                            .getChunksList()
+                            .forEach(chunk -> unneeded.add(chunk.getFid().getFileKey()));
                     return true;
                 } catch (IOException corrupt) {
                     throw new AssertionError(corrupt);
@@ -276,12 +320,17 @@ class NamespaceCrashTest {
             });
             TreeSet<Long> published = new TreeSet<>();
             ChangeLog.open(disk, InstantSource.system(), new Random(1)).read(0, event -> {
-                event.getEventNotification().getNewEntry().getChunksList().forEach(chunk -> published.add(chunk.getFid().getFileKey()));
+                event.getEventNotification()
+                        .getNewEntry()
+                        .getChunksList()
+                        .forEach(chunk -> published.add(chunk.getFid().getFileKey()));
                 return true;
             });
             for (long chunk : published) {
                 boolean isNeeded = tree.matches("(?s).*[\\[ ]" + chunk + "[],].*");
-                assertThat(unneeded.contains(chunk)).as(what + ": chunk " + chunk + " is queued for deletion").isNotEqualTo(isNeeded);
+                assertThat(unneeded.contains(chunk))
+                        .as(what + ": chunk " + chunk + " is queued for deletion")
+                        .isNotEqualTo(isNeeded);
             }
         }
 
@@ -301,20 +350,29 @@ class NamespaceCrashTest {
         }
 
         private static Node node(Entry entry) {
-            return new Node(EntryMode.isDirectory(entry),
-                    entry.getChunksList().stream().map(chunk -> chunk.getFid().getFileKey()).toList());
+            return new Node(
+                    EntryMode.isDirectory(entry),
+                    entry.getChunksList().stream()
+                            .map(chunk -> chunk.getFid().getFileKey())
+                            .toList());
         }
 
         private static Entry entry(Node node) {
             List<FileChunk> chunks = new ArrayList<>();
-            for (long chunk : node.data()) chunks.add(chunk(chunk).toBuilder().setOffset(chunks.size()).build());
-            return Entry.newBuilder().addAllChunks(chunks)
-                    .setAttributes(FuseAttributes.newBuilder().setFileMode(node.isDirectory() ? EntryMode.DIRECTORY | 0755 : 0644))
+            for (long chunk : node.data())
+                chunks.add(chunk(chunk).toBuilder().setOffset(chunks.size()).build());
+            return Entry.newBuilder()
+                    .addAllChunks(chunks)
+                    .setAttributes(FuseAttributes.newBuilder()
+                            .setFileMode(node.isDirectory() ? EntryMode.DIRECTORY | 0755 : 0644))
                     .build();
         }
 
         private static FileChunk chunk(long key) {
-            return FileChunk.newBuilder().setFid(FileId.newBuilder().setVolumeId(1).setFileKey(key)).setSize(1).build();
+            return FileChunk.newBuilder()
+                    .setFid(FileId.newBuilder().setVolumeId(1).setFileKey(key))
+                    .setSize(1)
+                    .build();
         }
     }
 }

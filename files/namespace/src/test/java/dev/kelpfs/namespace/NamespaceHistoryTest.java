@@ -2,12 +2,12 @@ package dev.kelpfs.namespace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.Origin;
-import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.store.RocksDbStore;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.SeededRounds;
@@ -44,12 +44,18 @@ class NamespaceHistoryTest {
         SeededRounds.run("NamespaceHistoryTest", 2, seed -> {
             try (TestDirectory directory = TestDirectory.create("history");
                     EntryStore store = RocksDbStore.open(directory.resolve("names"));
-                    Namespace namespace = Namespace.open(store, ChangeLog.open(store, InstantSource.system(), new Random(1)),
-                            InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
+                    Namespace namespace = Namespace.open(
+                            store,
+                            ChangeLog.open(store, InstantSource.system(), new Random(1)),
+                            InstantSource.system(),
+                            new BucketPaths(EntryPath.parse("/buckets")),
+                            () -> PathRules.NONE);
                     ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
                 for (int i = 0; i < HISTORIES; i++) {
                     List<OperationHistory.Call> history = history(namespace, threads, seed.derive(i), "/h" + i);
-                    assertThat(OperationHistory.isLinearizable(history)).as(seed + ", history " + i + ": " + history).isTrue();
+                    assertThat(OperationHistory.isLinearizable(history))
+                            .as(seed + ", history " + i + ": " + history)
+                            .isTrue();
                 }
             }
         });
@@ -62,15 +68,20 @@ class NamespaceHistoryTest {
     void staleReadIsNotLinearizable() {
         OperationHistory.Call created = call(OperationHistory.Kind.CREATE, "made", 1, 2);
         OperationHistory.Call deleted = call(OperationHistory.Kind.DELETE, "gone", 3, 5);
-        assertThat(OperationHistory.isLinearizable(List.of(created, deleted, call(OperationHistory.Kind.FIND, "7", 6, 7)))).isFalse();
-        assertThat(OperationHistory.isLinearizable(List.of(created, deleted, call(OperationHistory.Kind.FIND, "7", 4, 7)))).isTrue();
+        assertThat(OperationHistory.isLinearizable(
+                        List.of(created, deleted, call(OperationHistory.Kind.FIND, "7", 6, 7))))
+                .isFalse();
+        assertThat(OperationHistory.isLinearizable(
+                        List.of(created, deleted, call(OperationHistory.Kind.FIND, "7", 4, 7))))
+                .isTrue();
     }
 
     private static OperationHistory.Call call(OperationHistory.Kind kind, String result, long called, long returned) {
         return new OperationHistory.Call(new OperationHistory.Operation(kind, "a", "b", 7), result, called, returned);
     }
 
-    private static List<OperationHistory.Call> history(Namespace namespace, ExecutorService threads, Seed seed, String root) throws Exception {
+    private static List<OperationHistory.Call> history(
+            Namespace namespace, ExecutorService threads, Seed seed, String root) throws Exception {
         AtomicLong time = new AtomicLong();
         List<OperationHistory.Call> history = Collections.synchronizedList(new ArrayList<>());
         CyclicBarrier start = new CyclicBarrier(CLIENTS);
@@ -84,7 +95,8 @@ class NamespaceHistoryTest {
                     long called = time.incrementAndGet();
                     Map<OperationHistory.Operation, String> results = results(namespace, root, operation);
                     long returned = time.incrementAndGet();
-                    results.forEach((about, result) -> history.add(new OperationHistory.Call(about, result, called, returned)));
+                    results.forEach(
+                            (about, result) -> history.add(new OperationHistory.Call(about, result, called, returned)));
                 }
                 return null;
             }));
@@ -97,23 +109,33 @@ class NamespaceHistoryTest {
      * Runs one operation. A listing is not a snapshot: it observes each name at a different moment, as if the names
      * were looked up one by one.
      */
-    private static Map<OperationHistory.Operation, String> results(Namespace namespace, String root, OperationHistory.Operation operation)
-            throws Exception {
-        if (operation.kind() != OperationHistory.Kind.LIST) return Map.of(operation, result(namespace, root, operation));
+    private static Map<OperationHistory.Operation, String> results(
+            Namespace namespace, String root, OperationHistory.Operation operation) throws Exception {
+        if (operation.kind() != OperationHistory.Kind.LIST)
+            return Map.of(operation, result(namespace, root, operation));
         Map<OperationHistory.Operation, String> results = new HashMap<>();
         for (String name : OperationHistory.NAMES) results.put(OperationHistory.Operation.find(name), "none");
-        namespace.list(EntryPath.parse(root), NameRange.ALL,
-                entry -> results.put(OperationHistory.Operation.find(entry.getName()), "" + entry.getAttributes().getUid()) != null);
+        namespace.list(
+                EntryPath.parse(root),
+                NameRange.ALL,
+                entry -> results.put(
+                                OperationHistory.Operation.find(entry.getName()),
+                                "" + entry.getAttributes().getUid())
+                        != null);
         return results;
     }
 
-    private static String result(Namespace namespace, String root, OperationHistory.Operation operation) throws Exception {
+    private static String result(Namespace namespace, String root, OperationHistory.Operation operation)
+            throws Exception {
         EntryPath path = EntryPath.parse(root + "/" + operation.name());
         try {
             return switch (operation.kind()) {
                 case CREATE -> {
                     Entry file = Entry.newBuilder()
-                            .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setUid(operation.value())).build();
+                            .setAttributes(FuseAttributes.newBuilder()
+                                    .setFileMode(0644)
+                                    .setUid(operation.value()))
+                            .build();
                     namespace.create(path, file, WriteOptions.DEFAULT.onlyIf(Precondition.ABSENT));
                     yield "made";
                 }
@@ -122,7 +144,11 @@ class NamespaceHistoryTest {
                     namespace.rename(path, EntryPath.parse(root + "/" + operation.other()), Origin.LOCAL);
                     yield "moved";
                 }
-                case FIND, LIST -> namespace.find(path).map(entry -> "" + entry.getAttributes().getUid()).orElse("none");
+                case FIND, LIST ->
+                    namespace
+                            .find(path)
+                            .map(entry -> "" + entry.getAttributes().getUid())
+                            .orElse("none");
             };
         } catch (NamespaceException rejected) {
             return "refused";

@@ -75,16 +75,24 @@ class NamespaceTest {
     void fileBecomesDirectoryWhenChildIsCreated() throws Exception {
         create("/f", 0600);
         create("/f/g", 0600);
-        assertThat(namespace.find(path("/f")).orElseThrow().getAttributes().getFileMode()).isEqualTo(EntryMode.DIRECTORY | 0711);
+        assertThat(namespace.find(path("/f")).orElseThrow().getAttributes().getFileMode())
+                .isEqualTo(EntryMode.DIRECTORY | 0711);
         assertThat(events()).containsExactly("+/f", "+/f", "+/f/g");
 
         namespace.create(path("/short"), file("short", 0600, expiring(NOW)), WriteOptions.DEFAULT);
         assertThatThrownBy(() -> create("/short/g", 0600)).hasMessageContaining("/short is a file with a TTL");
         EntryVersion remoteVersion = new EntryVersion(NOW * 1_000_000_000 + 1, 7);
         namespace.apply(new PathState(
-                path("/short/g"), Optional.of(file("g", 0600, FuseAttributes.newBuilder())), remoteVersion, Origin.LOCAL, List.of(),
-                ByteString.EMPTY, ByteString.EMPTY));
-        assertThat(namespace.find(path("/short/g"))).as("rejecting it would block replication from the other filer").isPresent();
+                path("/short/g"),
+                Optional.of(file("g", 0600, FuseAttributes.newBuilder())),
+                remoteVersion,
+                Origin.LOCAL,
+                List.of(),
+                ByteString.EMPTY,
+                ByteString.EMPTY));
+        assertThat(namespace.find(path("/short/g")))
+                .as("rejecting it would block replication from the other filer")
+                .isPresent();
     }
 
     /**
@@ -105,7 +113,9 @@ class NamespaceTest {
                 throw new IllegalStateException(failed);
             }
         });
-        Await.until("the creator is blocked or has finished", Await.MAX_TIMEOUT,
+        Await.until(
+                "the creator is blocked or has finished",
+                Await.MAX_TIMEOUT,
                 () -> creator.getState() == Thread.State.TIMED_WAITING || !creator.isAlive());
         isDeleted.set(true);
         log.droppedCollections().deleted("one");
@@ -120,11 +130,21 @@ class NamespaceTest {
         create("/buckets/one/f", 0600);
         namespace.delete(path("/buckets/one"), DeleteOptions.DEFAULT.recursively());
         log.droppedCollections().deleted("one");
-        FileChunk early = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).setModifiedTsNs(NOW * 1_000_000_000 - 1).build();
+        FileChunk early = FileChunk.newBuilder()
+                .setFileId("3,01637037d6")
+                .setSize(1)
+                .setModifiedTsNs(NOW * 1_000_000_000 - 1)
+                .build();
         Entry file = Entry.newBuilder().addChunks(early).build();
         assertRejected(Reason.NOT_FOUND, () -> namespace.create(path("/buckets/one/g"), file, WriteOptions.DEFAULT));
-        Entry later = Entry.newBuilder().addChunks(early.toBuilder().setModifiedTsNs(NOW * 1_000_000_000 + 1)).build();
-        assertThat(namespace.create(path("/buckets/one/g"), later, WriteOptions.DEFAULT).entry().getChunksCount()).isOne();
+        Entry later = Entry.newBuilder()
+                .addChunks(early.toBuilder().setModifiedTsNs(NOW * 1_000_000_000 + 1))
+                .build();
+        assertThat(namespace
+                        .create(path("/buckets/one/g"), later, WriteOptions.DEFAULT)
+                        .entry()
+                        .getChunksCount())
+                .isOne();
     }
 
     /**
@@ -134,8 +154,10 @@ class NamespaceTest {
     @Test
     void deletesSharedBucketFileByFile() throws Exception {
         log.markShared();
-        FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
-        namespace.create(path("/buckets/one/f"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
+        FileChunk chunk =
+                FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
+        namespace.create(
+                path("/buckets/one/f"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
         namespace.delete(path("/buckets/one"), DeleteOptions.DEFAULT.recursively());
         List<DataDeletion> deletions = new ArrayList<>();
         store.read(Journal.DELETIONS, 0, record -> deletions.add(parse(record)));
@@ -158,8 +180,13 @@ class NamespaceTest {
     void expiredObjectKeepsVersion() throws Exception {
         log.recordVersions();
         EntryPath object = path("/buckets/one/f");
-        Entry expired = Entry.newBuilder().putExtended("Seaweed-X-Amz-Meta-a", ByteString.copyFromUtf8("b"))
-                .setAttributes(FuseAttributes.newBuilder().setTtlSec(1).setCrtime(NOW - 9).setMtime(NOW - 9)).build();
+        Entry expired = Entry.newBuilder()
+                .putExtended("Seaweed-X-Amz-Meta-a", ByteString.copyFromUtf8("b"))
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setTtlSec(1)
+                        .setCrtime(NOW - 9)
+                        .setMtime(NOW - 9))
+                .build();
         namespace.create(object, expired, WriteOptions.DEFAULT);
         EntryVersion version = log.version(object);
         assertThat(namespace.find(object)).isEmpty();
@@ -173,9 +200,12 @@ class NamespaceTest {
         assertRejected(Reason.NOT_EMPTY, () -> namespace.delete(path("/d"), DeleteOptions.DEFAULT));
         int before = events().size();
         namespace.delete(path("/d"), DeleteOptions.DEFAULT.recursively());
-        assertThat(events().subList(before, events().size())).containsExactly("-/d/s/y", "-/d/s/z", "-/d/s", "-/d/x", "-/d");
+        assertThat(events().subList(before, events().size()))
+                .containsExactly("-/d/s/y", "-/d/s/z", "-/d/s", "-/d/x", "-/d");
         assertThat(namespace.find(path("/d/s/y"))).isEmpty();
-        assertThat(namespace.delete(path("/d"), DeleteOptions.DEFAULT)).as("delete is idempotent").isEmpty();
+        assertThat(namespace.delete(path("/d"), DeleteOptions.DEFAULT))
+                .as("delete is idempotent")
+                .isEmpty();
     }
 
     @Test
@@ -190,22 +220,27 @@ class NamespaceTest {
 
         // A write to the old path is ordered after all events for its former contents.
         create("/d/x", 0600);
-        assertThat(events().subList(before, events().size())).containsExactly(
-                "-/e", "/d>/e", "/d/s>/e/s", "/d/s/y>/e/s/y", "/d/x>/e/x", "+/d", "+/d/x");
+        assertThat(events().subList(before, events().size()))
+                .containsExactly("-/e", "/d>/e", "/d/s>/e/s", "/d/s/y>/e/s/y", "/d/x>/e/x", "+/d", "+/d/x");
     }
 
     /** A rename updates ctime, as on local file systems. Backup tools rely on this to detect renamed files. */
     @Test
     void renameUpdatesCtime() throws Exception {
         for (String path : List.of("/old/file", "/old/link", "/old/directory/file")) {
-            Entry.Builder entry = file("", 0600, FuseAttributes.newBuilder().setMtime(NOW - 9).setCtime(NOW - 9)).toBuilder();
-            if (path.endsWith("link")) entry.setHardLinkId(ByteString.copyFromUtf8("0123456789abcdef\1")).setHardLinkCounter(2);
+            Entry.Builder entry =
+                    file("", 0600, FuseAttributes.newBuilder().setMtime(NOW - 9).setCtime(NOW - 9)).toBuilder();
+            if (path.endsWith("link"))
+                entry.setHardLinkId(ByteString.copyFromUtf8("0123456789abcdef\1"))
+                        .setHardLinkCounter(2);
             namespace.create(path(path), entry.build(), WriteOptions.DEFAULT);
         }
         for (String name : List.of("file", "link", "directory")) {
-            FuseAttributes before = namespace.find(path("/old/" + name)).orElseThrow().getAttributes();
+            FuseAttributes before =
+                    namespace.find(path("/old/" + name)).orElseThrow().getAttributes();
             namespace.rename(path("/old/" + name), path("/new-" + name), Origin.LOCAL);
-            FuseAttributes moved = namespace.find(path("/new-" + name)).orElseThrow().getAttributes();
+            FuseAttributes moved =
+                    namespace.find(path("/new-" + name)).orElseThrow().getAttributes();
             assertThat(moved.getCtime()).as(name).isEqualTo(NOW);
             assertThat(moved.getMtime()).as(name).isEqualTo(before.getMtime());
         }
@@ -221,8 +256,10 @@ class NamespaceTest {
         assertRejected(Reason.IS_DIRECTORY, () -> namespace.rename(path("/g"), path("/d"), Origin.LOCAL));
         assertRejected(Reason.IS_FILE, () -> namespace.rename(path("/d"), path("/g"), Origin.LOCAL));
         assertRejected(Reason.NOT_FOUND, () -> namespace.rename(path("/none"), path("/x"), Origin.LOCAL));
-        assertRejected(Reason.INVALID, () -> namespace.rename(path("/buckets/one"), path("/buckets/three"), Origin.LOCAL));
-        assertRejected(Reason.INVALID, () -> namespace.rename(path("/buckets/one/f"), path("/buckets/two/g"), Origin.LOCAL));
+        assertRejected(
+                Reason.INVALID, () -> namespace.rename(path("/buckets/one"), path("/buckets/three"), Origin.LOCAL));
+        assertRejected(
+                Reason.INVALID, () -> namespace.rename(path("/buckets/one/f"), path("/buckets/two/g"), Origin.LOCAL));
         namespace.rename(path("/d"), path("/da"), Origin.LOCAL);
         assertThat(namespace.find(path("/da/f"))).isPresent();
     }
@@ -233,7 +270,9 @@ class NamespaceTest {
         namespace.create(path("/d/new"), file("new", 0600, expiring(NOW - 59)), WriteOptions.DEFAULT);
         assertThat(list("/d")).containsExactly("new");
         assertThat(namespace.find(path("/d/old"))).isEmpty();
-        assertThat(store.find(path("/d/old"))).as("an expired entry is removed on access").isEmpty();
+        assertThat(store.find(path("/d/old")))
+                .as("an expired entry is removed on access")
+                .isEmpty();
     }
 
     @Test
@@ -241,12 +280,19 @@ class NamespaceTest {
         create("/f", 0600);
         Written same = namespace.edit(path("/f"), current -> current.orElseThrow(), WriteOptions.DEFAULT);
         assertThat(same.event()).as("no change, so no event").isEmpty();
-        Written changed = namespace.edit(path("/f"),
-                current -> current.orElseThrow().toBuilder().putExtended("k", com.google.protobuf.ByteString.copyFromUtf8("v")).build(),
+        Written changed = namespace.edit(
+                path("/f"),
+                current -> current.orElseThrow().toBuilder()
+                        .putExtended("k", com.google.protobuf.ByteString.copyFromUtf8("v"))
+                        .build(),
                 WriteOptions.DEFAULT);
         assertThat(namespace.find(path("/f"))).contains(changed.entry());
-        assertRejected(Reason.ALREADY_EXISTS, () -> namespace.create(path("/f"), file("f", 0600, FuseAttributes.newBuilder()),
-                WriteOptions.DEFAULT.onlyIf(Precondition.ABSENT)));
+        assertRejected(
+                Reason.ALREADY_EXISTS,
+                () -> namespace.create(
+                        path("/f"),
+                        file("f", 0600, FuseAttributes.newBuilder()),
+                        WriteOptions.DEFAULT.onlyIf(Precondition.ABSENT)));
     }
 
     @Test
@@ -254,25 +300,37 @@ class NamespaceTest {
         create("/parts/1", 0600);
         namespace.change(List.of(path("/object")), changes -> {
             changes.create(path("/object"), file("object", 0600, FuseAttributes.newBuilder()), WriteOptions.DEFAULT);
-            assertThat(changes.find(path("/object"))).as("visible in the transaction").isPresent();
-            assertThat(namespace.find(path("/object"))).as("not visible outside the transaction").isEmpty();
+            assertThat(changes.find(path("/object")))
+                    .as("visible in the transaction")
+                    .isPresent();
+            assertThat(namespace.find(path("/object")))
+                    .as("not visible outside the transaction")
+                    .isEmpty();
             changes.delete(path("/parts"), DeleteOptions.DEFAULT.recursively().keepingData());
             return true;
         });
         assertThat(namespace.find(path("/object"))).isPresent();
         assertThat(namespace.find(path("/parts/1"))).isEmpty();
 
-        assertRejected(Reason.NOT_FOUND, () -> namespace.change(List.of(), changes -> {
-            changes.delete(path("/object"), DeleteOptions.DEFAULT);
-            throw new NamespaceException(Reason.NOT_FOUND, "something else");
-        }));
-        assertThat(namespace.find(path("/object"))).as("a rejected transaction has no effect").isPresent();
+        assertRejected(
+                Reason.NOT_FOUND,
+                () -> namespace.change(List.of(), changes -> {
+                    changes.delete(path("/object"), DeleteOptions.DEFAULT);
+                    throw new NamespaceException(Reason.NOT_FOUND, "something else");
+                }));
+        assertThat(namespace.find(path("/object")))
+                .as("a rejected transaction has no effect")
+                .isPresent();
     }
 
     @Test
     void enforcesPathRules() throws Exception {
         create("/ro/old", 0600);
-        namespace.create(path("/w/d/f"), file("f", 0400, FuseAttributes.newBuilder()).toBuilder().setWormEnforcedAtTsNs(1).build(),
+        namespace.create(
+                path("/w/d/f"),
+                file("f", 0400, FuseAttributes.newBuilder()).toBuilder()
+                        .setWormEnforcedAtTsNs(1)
+                        .build(),
                 WriteOptions.DEFAULT);
         rules = PathRules.parse("""
                 {"version": 1, "locations": [{"locationPrefix": "/ro", "readOnly": true}, {"locationPrefix": "/w", "worm": true},
@@ -280,17 +338,23 @@ class NamespaceTest {
         assertRejected(Reason.READ_ONLY, () -> create("/ro/new", 0600));
         create("/w/x", 0600);
         assertRejected(Reason.READ_ONLY, () -> namespace.rename(path("/w/x"), path("/ro/x"), Origin.LOCAL));
-        namespace.edit(path("/ro/old"), current -> current.orElseThrow().toBuilder().setQuota(1).build(), WriteOptions.DEFAULT);
+        namespace.edit(
+                path("/ro/old"),
+                current -> current.orElseThrow().toBuilder().setQuota(1).build(),
+                WriteOptions.DEFAULT);
         namespace.delete(path("/ro/old"), DeleteOptions.DEFAULT);
 
         assertRejected(Reason.WRITE_ONCE, () -> namespace.delete(path("/w"), DeleteOptions.DEFAULT.recursively()));
         assertRejected(Reason.WRITE_ONCE, () -> namespace.rename(path("/w/d"), path("/e"), Origin.LOCAL));
         assertRejected(Reason.WRITE_ONCE, () -> create("/w/d/f", 0600));
-        namespace.edit(path("/w/d/f"), current -> current.orElseThrow().toBuilder().setQuota(1).build(),
+        namespace.edit(
+                path("/w/d/f"),
+                current -> current.orElseThrow().toBuilder().setQuota(1).build(),
                 WriteOptions.DEFAULT.withSameContent());
         assertRejected(Reason.NAME_TOO_LONG, () -> create("/s/four", 0600));
         create("/s/abc", 0600);
-        assertThat(store.find(path("/s/abc")).orElseThrow().getAttributes().getTtlSec()).isEqualTo(180);
+        assertThat(store.find(path("/s/abc")).orElseThrow().getAttributes().getTtlSec())
+                .isEqualTo(180);
     }
 
     /** Regression test: moved files expired after the TTL of their old path. */
@@ -298,23 +362,35 @@ class NamespaceTest {
     void movedFilesTakeTtlOfNewPath() throws Exception {
         rules = PathRules.parse("""
                 {"version": 1, "locations": [{"locationPrefix": "/tmp/", "ttl": "1m"}, {"locationPrefix": "/logs/", "ttl": "1h"}]}""");
-        FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
+        FileChunk chunk =
+                FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
         for (String file : List.of("/tmp/x", "/tmp/dir/a/x", "/keep/x", "/keep/dir/x")) {
             namespace.create(path(file), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
         }
-        namespace.create(path("/asked"), Entry.newBuilder().addChunks(chunk)
-                .setAttributes(FuseAttributes.newBuilder().setTtlSec(300)).build(), WriteOptions.DEFAULT);
+        namespace.create(
+                path("/asked"),
+                Entry.newBuilder()
+                        .addChunks(chunk)
+                        .setAttributes(FuseAttributes.newBuilder().setTtlSec(300))
+                        .build(),
+                WriteOptions.DEFAULT);
         assertThat(ttlOf("/tmp/dir/a/x")).isEqualTo(60);
         String[][] moves = {
-            {"/tmp/x", "/out", "/out", "0"}, {"/tmp/dir", "/kept", "/kept/a/x", "0"}, {"/keep/x", "/tmp/new", "/tmp/new", "60"},
-            {"/keep/dir", "/logs/dir", "/logs/dir/x", "3600"}, {"/logs/dir", "/tmp/dir", "/tmp/dir/x", "60"},
-            {"/tmp/new", "/logs/new", "/logs/new", "3600"}, {"/asked", "/elsewhere", "/elsewhere", "300"}};
+            {"/tmp/x", "/out", "/out", "0"},
+            {"/tmp/dir", "/kept", "/kept/a/x", "0"},
+            {"/keep/x", "/tmp/new", "/tmp/new", "60"},
+            {"/keep/dir", "/logs/dir", "/logs/dir/x", "3600"},
+            {"/logs/dir", "/tmp/dir", "/tmp/dir/x", "60"},
+            {"/tmp/new", "/logs/new", "/logs/new", "3600"},
+            {"/asked", "/elsewhere", "/elsewhere", "300"}
+        };
         for (String[] move : moves) {
             data.copies.clear();
             namespace.rename(path(move[0]), path(move[1]), Origin.LOCAL);
             assertThat(ttlOf(move[2])).as("%s after the move", move[2]).isEqualTo(Integer.parseInt(move[3]));
             // The data lives as long as the entry.
-            assertThat(data.copies).isEqualTo(move[3].equals("300") ? List.of() : List.of(Ttl.covering(Integer.parseInt(move[3]))));
+            assertThat(data.copies)
+                    .isEqualTo(move[3].equals("300") ? List.of() : List.of(Ttl.covering(Integer.parseInt(move[3]))));
         }
     }
 
@@ -322,14 +398,16 @@ class NamespaceTest {
     @Test
     void transactionalMoveTakesTtlOfNewPath() throws Exception {
         rules = PathRules.parse("{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/tmp/\", \"ttl\": \"1m\"}]}");
-        FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
+        FileChunk chunk =
+                FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
         namespace.create(path("/tmp/x"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
         data.copies.clear();
         for (String[] move : new String[][] {{"/tmp/x", "/kept", "0"}, {"/kept", "/tmp/back", "60"}}) {
             namespace.change(List.of(), changes -> {
                 Entry file = changes.find(path(move[0])).orElseThrow();
                 changes.delete(path(move[0]), DeleteOptions.DEFAULT.keepingData());
-                return changes.create(path(move[1]), file.toBuilder().clearName().build(), WriteOptions.DEFAULT);
+                return changes.create(
+                        path(move[1]), file.toBuilder().clearName().build(), WriteOptions.DEFAULT);
             });
             assertThat(ttlOf(move[1])).as(move[1]).isEqualTo(Integer.parseInt(move[2]));
         }
@@ -350,7 +428,9 @@ class NamespaceTest {
             assertRejected(Reason.WRITE_ONCE, () -> namespace.rename(path(file), path("/out"), Origin.LOCAL));
         }
         // Its mtime is old, but retention counts from its arrival.
-        Entry copied = Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setFileMode(0600).setMtime(1)).build();
+        Entry copied = Entry.newBuilder()
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(0600).setMtime(1))
+                .build();
         namespace.create(path("/fixed/copied"), copied, WriteOptions.DEFAULT.complete());
         assertRejected(Reason.WRITE_ONCE, () -> namespace.delete(path("/fixed/copied"), DeleteOptions.DEFAULT));
     }
@@ -361,8 +441,9 @@ class NamespaceTest {
         create("/closed/x", 0600);
         create("/fixed/x", 0600);
         create("/open/x", 0600);
-        rules = PathRules.parse("{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/closed/\", \"readOnly\": true},"
-                + " {\"locationPrefix\": \"/fixed/\", \"worm\": true}]}");
+        rules = PathRules.parse(
+                "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/closed/\", \"readOnly\": true},"
+                        + " {\"locationPrefix\": \"/fixed/\", \"worm\": true}]}");
         assertRejected(Reason.READ_ONLY, () -> link("/closed/x", "/open/new"));
         assertRejected(Reason.WRITE_ONCE, () -> link("/fixed/x", "/open/new"));
         assertRejected(Reason.WRITE_ONCE, () -> link("/open/x", "/fixed/new"));
@@ -370,7 +451,9 @@ class NamespaceTest {
         assertRejected(Reason.WRITE_ONCE, () -> namespace.rename(path("/open/new"), path("/fixed/new"), Origin.LOCAL));
         namespace.delete(path("/open/x"), DeleteOptions.DEFAULT);
         namespace.rename(path("/open/new"), path("/fixed/new"), Origin.LOCAL);
-        assertThat(namespace.find(path("/fixed/new"))).as("it was the only remaining link").isPresent();
+        assertThat(namespace.find(path("/fixed/new")))
+                .as("it was the only remaining link")
+                .isPresent();
     }
 
     /** The other link predates the rule, so it cannot be rejected. */
@@ -385,17 +468,27 @@ class NamespaceTest {
         change("/fixed/x", file -> file.getAttributesBuilder().setFileMode(0400));
         Entry fixed = namespace.find(path("/fixed/x")).orElseThrow();
 
-        FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
-        assertRejected(Reason.WRITE_ONCE, () -> namespace.append(path("/open/x"), List.of(chunk), WriteOptions.DEFAULT));
-        assertRejected(Reason.WRITE_ONCE, () -> change("/open/x", file -> file.getAttributesBuilder().setFileMode(0600)));
+        FileChunk chunk =
+                FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
+        assertRejected(
+                Reason.WRITE_ONCE, () -> namespace.append(path("/open/x"), List.of(chunk), WriteOptions.DEFAULT));
+        assertRejected(
+                Reason.WRITE_ONCE,
+                () -> change("/open/x", file -> file.getAttributesBuilder().setFileMode(0600)));
         assertRejected(Reason.WRITE_ONCE, () -> change("/open/x", file -> file.setHardLinkCounter(1)));
         namespace.rename(path("/open/x"), path("/tmp/x"), Origin.LOCAL);
         link("/tmp/x", "/tmp/third");
         change("/tmp/x", file -> file.setWormEnforcedAtTsNs(0));
         namespace.delete(path("/tmp"), DeleteOptions.DEFAULT.recursively());
         // Mimics a restore from a metadata backup.
-        assertRejected(Reason.WRITE_ONCE, () -> namespace.create(path("/open/x"), fixed.toBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT));
-        assertThat(namespace.find(path("/fixed/x")).orElseThrow().toBuilder().setHardLinkCounter(2).build()).isEqualTo(fixed);
+        assertRejected(
+                Reason.WRITE_ONCE,
+                () -> namespace.create(
+                        path("/open/x"), fixed.toBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT));
+        assertThat(namespace.find(path("/fixed/x")).orElseThrow().toBuilder()
+                        .setHardLinkCounter(2)
+                        .build())
+                .isEqualTo(fixed);
     }
 
     /** The rules match the directory's contents, not its own path. */
@@ -403,8 +496,9 @@ class NamespaceTest {
     void directoryRenameEnforcesRulesOnContents() throws Exception {
         create("/dir/sub/x", 0600);
         link("/dir/sub/x", "/open/x");
-        rules = PathRules.parse("{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/closed/sub/\", \"readOnly\": true},"
-                + " {\"locationPrefix\": \"/fixed/\", \"worm\": true}]}");
+        rules = PathRules.parse(
+                "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/closed/sub/\", \"readOnly\": true},"
+                        + " {\"locationPrefix\": \"/fixed/\", \"worm\": true}]}");
         assertRejected(Reason.READ_ONLY, () -> namespace.rename(path("/dir"), path("/closed"), Origin.LOCAL));
         assertRejected(Reason.WRITE_ONCE, () -> namespace.rename(path("/dir"), path("/fixed/dir"), Origin.LOCAL));
         change("/open/x", file -> file.setQuota(1));
@@ -426,19 +520,24 @@ class NamespaceTest {
     }
 
     private void change(String file, Consumer<Entry.Builder> edit) throws Exception {
-        namespace.edit(path(file), current -> {
-            Entry.Builder changed = current.orElseThrow().toBuilder();
-            edit.accept(changed);
-            return changed.build();
-        }, WriteOptions.DEFAULT);
+        namespace.edit(
+                path(file),
+                current -> {
+                    Entry.Builder changed = current.orElseThrow().toBuilder();
+                    edit.accept(changed);
+                    return changed.build();
+                },
+                WriteOptions.DEFAULT);
     }
 
     /** Creates a hard link, as mounts and SFTP do. */
     private void link(String file, String other) throws Exception {
         namespace.change(List.of(), changes -> {
             Entry known = changes.find(path(file)).orElseThrow();
-            Entry linked = known.toBuilder().setHardLinkId(ByteString.copyFromUtf8("0123456789abcdef\1"))
-                    .setHardLinkCounter(Math.max(1, known.getHardLinkCounter()) + 1).build();
+            Entry linked = known.toBuilder()
+                    .setHardLinkId(ByteString.copyFromUtf8("0123456789abcdef\1"))
+                    .setHardLinkCounter(Math.max(1, known.getHardLinkCounter()) + 1)
+                    .build();
             changes.create(path(file), linked, WriteOptions.DEFAULT);
             return changes.create(path(other), linked.toBuilder().clearName().build(), WriteOptions.DEFAULT);
         });
@@ -451,22 +550,33 @@ class NamespaceTest {
     /** Regression test: the object itself was protected, but any of its ancestor directories could be deleted. */
     @Test
     void protectsAncestorsOfLockedObject() throws Throwable {
-        namespace.create(path("/buckets/safe"), Entry.newBuilder().setIsDirectory(true)
-                .putExtended("Seaweed-X-Amz-Object-Lock-Enabled", ByteString.copyFromUtf8("true")).build(), WriteOptions.DEFAULT);
+        namespace.create(
+                path("/buckets/safe"),
+                Entry.newBuilder()
+                        .setIsDirectory(true)
+                        .putExtended("Seaweed-X-Amz-Object-Lock-Enabled", ByteString.copyFromUtf8("true"))
+                        .build(),
+                WriteOptions.DEFAULT);
         String mode = "Seaweed-X-Amz-Object-Lock-Mode";
         String until = "Seaweed-X-Amz-Retention-Until-Date";
         String object = "/buckets/safe/dir/x.versions/v_1";
         List<Map<String, String>> locks = List.of(
-                Map.of(mode, "COMPLIANCE", until, "" + (NOW + 1)), Map.of(mode, "GOVERNANCE", until, "" + (NOW + 1)),
+                Map.of(mode, "COMPLIANCE", until, "" + (NOW + 1)),
+                Map.of(mode, "GOVERNANCE", until, "" + (NOW + 1)),
                 Map.of("Seaweed-X-Amz-Legal-Hold", "ON"));
         for (Map<String, String> lock : locks) {
-            Entry.Builder locked = Entry.newBuilder().addChunks(FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1));
+            Entry.Builder locked = Entry.newBuilder()
+                    .addChunks(FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1));
             lock.forEach((key, value) -> locked.putExtended(key, ByteString.copyFromUtf8(value)));
             namespace.create(path(object), locked.build(), WriteOptions.DEFAULT);
-            for (String each : List.of(object, "/buckets/safe/dir/x.versions", "/buckets/safe/dir", "/buckets/safe", "/buckets")) {
-                assertRejected(Reason.WRITE_ONCE, () -> namespace.delete(path(each), DeleteOptions.DEFAULT.recursively()));
+            for (String each :
+                    List.of(object, "/buckets/safe/dir/x.versions", "/buckets/safe/dir", "/buckets/safe", "/buckets")) {
+                assertRejected(
+                        Reason.WRITE_ONCE, () -> namespace.delete(path(each), DeleteOptions.DEFAULT.recursively()));
             }
-            assertRejected(Reason.WRITE_ONCE, () -> namespace.rename(path("/buckets/safe/dir"), path("/buckets/safe/other"), Origin.LOCAL));
+            assertRejected(
+                    Reason.WRITE_ONCE,
+                    () -> namespace.rename(path("/buckets/safe/dir"), path("/buckets/safe/other"), Origin.LOCAL));
             // The gateway decides who may bypass the lock, and only in governance mode.
             Namespace.Transactional<Boolean> deletion = changes -> {
                 changes.delete(path(object), DeleteOptions.DEFAULT);
@@ -489,10 +599,14 @@ class NamespaceTest {
         rules = PathRules.parse("""
                 {"version": 1, "locations": [{"locationPrefix": "/logs/", "collection": "ruled"}]}""");
         data.files.put("used", 2L);
-        FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
+        FileChunk chunk =
+                FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
         for (String bucket : List.of("ruled", "used", "usual", "own", "others")) {
             data.hasOthers = bucket.equals("others");
-            namespace.create(path("/buckets/" + bucket + "/f"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
+            namespace.create(
+                    path("/buckets/" + bucket + "/f"),
+                    Entry.newBuilder().addChunks(chunk).build(),
+                    WriteOptions.DEFAULT);
             namespace.delete(path("/buckets/" + bucket), DeleteOptions.DEFAULT.recursively());
         }
         List<DataDeletion> deleted = new ArrayList<>();
@@ -526,7 +640,9 @@ class NamespaceTest {
         public List<FileChunk> copy(EntryPath path, List<FileChunk> chunks, Ttl ttl) {
             copies.add(ttl);
             String id = "4,0" + copies.size() + "637037d6";
-            return chunks.stream().map(chunk -> chunk.toBuilder().clearFid().setFileId(id).build()).toList();
+            return chunks.stream()
+                    .map(chunk -> chunk.toBuilder().clearFid().setFileId(id).build())
+                    .toList();
         }
 
         @Override
@@ -536,8 +652,13 @@ class NamespaceTest {
     /** Regression test: an overwritten file kept its entry forever but lost its data after the rule's TTL. */
     @Test
     void noEntryOutlivesItsData() throws Exception {
-        namespace.create(path("/buckets/kept"), Entry.newBuilder().setIsDirectory(true)
-                .putExtended("Seaweed-X-Amz-Versioning", ByteString.copyFromUtf8("Enabled")).build(), WriteOptions.DEFAULT);
+        namespace.create(
+                path("/buckets/kept"),
+                Entry.newBuilder()
+                        .setIsDirectory(true)
+                        .putExtended("Seaweed-X-Amz-Versioning", ByteString.copyFromUtf8("Enabled"))
+                        .build(),
+                WriteOptions.DEFAULT);
         List<String> old = List.of("/old", "/buckets/one/old", "/buckets/kept/old");
         for (String file : old) create(file, 0600);
         rules = PathRules.parse("""
@@ -547,21 +668,47 @@ class NamespaceTest {
         for (int i = 0; i < all.size(); i++) {
             EntryPath path = path(all.get(i));
             Ttl data = namespace.dataTtl(path);
-            FileChunk chunk = FileChunk.newBuilder().setFileId("3,0" + (i + 1) + "637037d6").setSize(1).build();
-            Entry file = namespace.create(path, file(path.name(), 0600, FuseAttributes.newBuilder()).toBuilder().addChunks(chunk).build(),
-                    WriteOptions.DEFAULT).entry();
+            FileChunk chunk = FileChunk.newBuilder()
+                    .setFileId("3,0" + (i + 1) + "637037d6")
+                    .setSize(1)
+                    .build();
+            Entry file = namespace
+                    .create(
+                            path,
+                            file(path.name(), 0600, FuseAttributes.newBuilder()).toBuilder()
+                                    .addChunks(chunk)
+                                    .build(),
+                            WriteOptions.DEFAULT)
+                    .entry();
             int kept = file.getAttributes().getTtlSec();
             assertThat(data.isNone() || kept > 0 && kept <= data.duration().toSeconds())
-                    .as("%s has a TTL of %d s, and its data has %s", path, kept, data).isTrue();
+                    .as("%s has a TTL of %d s, and its data has %s", path, kept, data)
+                    .isTrue();
             boolean expires = path.name().equals("new") && !path.isBelow(path("/buckets/kept"));
             assertThat(kept).as("%s", path).isEqualTo(expires ? 180 : 0);
         }
-        FileChunk early = FileChunk.newBuilder().setFileId("3,a1637037d6").setSize(1).setModifiedTsNs((NOW - 100) * 1_000_000_000).build();
-        Entry slow = namespace.create(path("/slow"), Entry.newBuilder().addChunks(early).build(), WriteOptions.DEFAULT).entry();
-        assertThat(slow.getAttributes().getTtlSec()).as("its first chunk is 100 s old").isEqualTo(80);
-        Entry copied = namespace.create(path("/copied"), slow.toBuilder()
-                .setAttributes(FuseAttributes.newBuilder().setCrtime(NOW - 100)).build(), WriteOptions.DEFAULT).entry();
-        assertThat(copied.getAttributes().getTtlSec()).as("its timestamps come from another cluster").isEqualTo(180);
+        FileChunk early = FileChunk.newBuilder()
+                .setFileId("3,a1637037d6")
+                .setSize(1)
+                .setModifiedTsNs((NOW - 100) * 1_000_000_000)
+                .build();
+        Entry slow = namespace
+                .create(path("/slow"), Entry.newBuilder().addChunks(early).build(), WriteOptions.DEFAULT)
+                .entry();
+        assertThat(slow.getAttributes().getTtlSec())
+                .as("its first chunk is 100 s old")
+                .isEqualTo(80);
+        Entry copied = namespace
+                .create(
+                        path("/copied"),
+                        slow.toBuilder()
+                                .setAttributes(FuseAttributes.newBuilder().setCrtime(NOW - 100))
+                                .build(),
+                        WriteOptions.DEFAULT)
+                .entry();
+        assertThat(copied.getAttributes().getTtlSec())
+                .as("its timestamps come from another cluster")
+                .isEqualTo(180);
     }
 
     @Test
@@ -570,7 +717,8 @@ class NamespaceTest {
         List<String> seen = list("/d");
         assertThat(seen).hasSize(3000).isSorted().doesNotHaveDuplicates();
         namespace.rename(path("/d"), path("/e"), Origin.LOCAL);
-        Await.until("events for all files are published", Duration.ofSeconds(60), () -> events().size() == 3001 + 1 + 3000);
+        Await.until(
+                "events for all files are published", Duration.ofSeconds(60), () -> events().size() == 3001 + 1 + 3000);
         assertThat(events().getLast()).isEqualTo("/d/2999>/e/2999");
     }
 
@@ -579,7 +727,10 @@ class NamespaceTest {
     }
 
     private static Entry file(String name, int mode, FuseAttributes.Builder attributes) {
-        return Entry.newBuilder().setName(name).setAttributes(attributes.setFileMode(mode).setMtime(NOW)).build();
+        return Entry.newBuilder()
+                .setName(name)
+                .setAttributes(attributes.setFileMode(mode).setMtime(NOW))
+                .build();
     }
 
     private static FuseAttributes.Builder expiring(long created) {
@@ -606,16 +757,24 @@ class NamespaceTest {
 
     private static String text(SubscribeMetadataResponse event) {
         EventNotification change = event.getEventNotification();
-        String old = change.hasOldEntry() ? EntryPath.of(event.getDirectory(), change.getOldEntry().getName()).toString() : "";
-        String now = change.hasNewEntry() ? EntryPath.of(change.getNewParentPath(), change.getNewEntry().getName()).toString() : "";
+        String old = change.hasOldEntry()
+                ? EntryPath.of(event.getDirectory(), change.getOldEntry().getName())
+                        .toString()
+                : "";
+        String now = change.hasNewEntry()
+                ? EntryPath.of(change.getNewParentPath(), change.getNewEntry().getName())
+                        .toString()
+                : "";
         if (old.isEmpty()) return "+" + now;
         if (now.isEmpty()) return "-" + old;
         return old.equals(now) ? "=" + now : old + ">" + now;
     }
 
     private static void assertRejected(Reason reason, ThrowingCallable call) {
-        assertThatThrownBy(call).isInstanceOfSatisfying(NamespaceException.class,
-                rejection -> assertThat(rejection.reason()).isEqualTo(reason));
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        NamespaceException.class,
+                        rejection -> assertThat(rejection.reason()).isEqualTo(reason));
     }
 
     private static EntryPath path(String text) {

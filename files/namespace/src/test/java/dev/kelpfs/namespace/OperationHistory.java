@@ -18,7 +18,13 @@ final class OperationHistory {
     private OperationHistory() {}
 
     /** Operation type. {@code LIST} is recorded as a {@code FIND} of each name. */
-    enum Kind { CREATE, DELETE, RENAME, FIND, LIST }
+    enum Kind {
+        CREATE,
+        DELETE,
+        RENAME,
+        FIND,
+        LIST
+    }
 
     /**
      * An operation on one name.
@@ -29,7 +35,8 @@ final class OperationHistory {
     record Operation(Kind kind, String name, String other, int value) {
         static Operation random(SplittableRandom random) {
             Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
-            return new Operation(kind, NAMES.get(random.nextInt(3)), NAMES.get(random.nextInt(3)), random.nextInt(1, 1000));
+            return new Operation(
+                    kind, NAMES.get(random.nextInt(3)), NAMES.get(random.nextInt(3)), random.nextInt(1, 1000));
         }
 
         static Operation find(String name) {
@@ -51,7 +58,8 @@ final class OperationHistory {
         return isLinearizable(history, new BitSet(), Map.of(), new HashSet<>());
     }
 
-    private static boolean isLinearizable(List<Call> history, BitSet done, Map<String, Integer> files, Set<SearchState> visited) {
+    private static boolean isLinearizable(
+            List<Call> history, BitSet done, Map<String, Integer> files, Set<SearchState> visited) {
         if (done.cardinality() == history.size()) return true;
         if (!visited.add(new SearchState((BitSet) done.clone(), files))) return false;
         // An operation can come next only if no remaining operation returned before it was invoked.

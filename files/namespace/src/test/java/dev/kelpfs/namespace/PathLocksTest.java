@@ -53,8 +53,11 @@ class PathLocksTest {
         }
         held.require(file.parent());
         try {
-            Await.until("the other writers are blocked", Await.MAX_TIMEOUT,
-                    () -> writers.stream().allMatch(each -> each == writer || each.getState() == Thread.State.TIMED_WAITING));
+            Await.until(
+                    "the other writers are blocked",
+                    Await.MAX_TIMEOUT,
+                    () -> writers.stream()
+                            .allMatch(each -> each == writer || each.getState() == Thread.State.TIMED_WAITING));
         } catch (InterruptedException stopped) {
             throw new IllegalStateException(stopped);
         }

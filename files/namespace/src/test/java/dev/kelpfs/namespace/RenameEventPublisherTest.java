@@ -3,10 +3,10 @@ package dev.kelpfs.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.EntryVersion;
 import dev.kelpfs.namespace.changelog.Origin;
-import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.MemoryStore;
 import dev.kelpfs.namespace.store.StoreChange;
@@ -50,7 +50,12 @@ class RenameEventPublisherTest {
         log = ChangeLog.open(store, InstantSource.system(), new Random(1));
         log.recordVersions();
         namespace = Namespace.open(
-                store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE, background);
+                store,
+                log,
+                InstantSource.system(),
+                new BucketPaths(EntryPath.parse("/buckets")),
+                () -> PathRules.NONE,
+                background);
         namespace.create(OLD_FILE, Entry.getDefaultInstance(), WriteOptions.DEFAULT);
     }
 
@@ -96,15 +101,18 @@ class RenameEventPublisherTest {
         store.isSilent = true;
         store.appliesWrite = isApplied;
         assertThatThrownBy(() -> namespace.rename(OLD, NEW, Origin.LOCAL)).hasMessageContaining("no response");
-        assertThatThrownBy(() -> log.version(OLD_FILE)).hasMessageContaining("has not confirmed the outcome of a directory rename");
+        assertThatThrownBy(() -> log.version(OLD_FILE))
+                .hasMessageContaining("has not confirmed the outcome of a directory rename");
         background.runAll();
         assertThat(log.moves().isAny()).isFalse();
     }
 
     private List<String> changed() throws IOException {
         List<String> changes = new ArrayList<>();
-        log.read(0, event -> changes.add(
-                event.getEventNotification().getOldEntry().getName() + ">" + event.getEventNotification().getNewEntry().getName()));
+        log.read(
+                0,
+                event -> changes.add(event.getEventNotification().getOldEntry().getName() + ">"
+                        + event.getEventNotification().getNewEntry().getName()));
         return changes;
     }
 }

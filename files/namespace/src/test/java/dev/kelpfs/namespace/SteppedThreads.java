@@ -23,7 +23,8 @@ public final class SteppedThreads extends AbstractExecutorService {
     }
 
     public void runAll() {
-        while (!waiting.isEmpty()) waiting.remove(random.nextInt(waiting.size())).run();
+        while (!waiting.isEmpty())
+            waiting.remove(random.nextInt(waiting.size())).run();
     }
 
     @Override

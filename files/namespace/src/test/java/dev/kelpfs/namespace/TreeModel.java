@@ -38,7 +38,12 @@ final class TreeModel {
         if (old != null && old.isDirectory) return false;
         createParents(path);
         List<Long> before = old == null ? List.of() : old.data;
-        nodes.put(path, new Node(false, java.util.stream.Stream.concat(before.stream(), java.util.stream.Stream.of(chunk)).toList()));
+        nodes.put(
+                path,
+                new Node(
+                        false,
+                        java.util.stream.Stream.concat(before.stream(), java.util.stream.Stream.of(chunk))
+                                .toList()));
         return true;
     }
 
@@ -55,10 +60,14 @@ final class TreeModel {
         if (source == null || to.isBelow(from)) return false;
         if (from.equals(to)) return true;
         Node target = nodes.get(to);
-        if (target != null && (target.isDirectory != source.isDirectory || !below(to).isEmpty())) return false;
+        if (target != null
+                && (target.isDirectory != source.isDirectory || !below(to).isEmpty())) return false;
         createParents(to);
         Map<EntryPath, Node> moved = new TreeMap<>();
-        for (EntryPath path : below(from)) moved.put(path.moved(from, to), Optional.ofNullable(nodes.remove(path)).orElseThrow());
+        for (EntryPath path : below(from))
+            moved.put(
+                    path.moved(from, to),
+                    Optional.ofNullable(nodes.remove(path)).orElseThrow());
         nodes.remove(from);
         nodes.put(to, source);
         nodes.putAll(moved);
@@ -83,7 +92,11 @@ final class TreeModel {
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        nodes.forEach((path, node) -> text.append('\n').append(path).append(node.isDirectory ? "/" : "").append(' ').append(node.data));
+        nodes.forEach((path, node) -> text.append('\n')
+                .append(path)
+                .append(node.isDirectory ? "/" : "")
+                .append(' ')
+                .append(node.data));
         return text.toString();
     }
 }

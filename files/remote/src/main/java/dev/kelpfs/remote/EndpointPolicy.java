@@ -22,11 +22,20 @@ public enum EndpointPolicy {
     /** For command-line tools, which run with their user's permissions. */
     ANY;
 
-    private static final String REMEDY = "to allow it, start weed server with -volume.allowUntrustedRemoteEndpoints, or weed filer with" + " -allowUntrustedRemoteEndpoints";
+    private static final String REMEDY =
+            "to allow it, start weed server with -volume.allowUntrustedRemoteEndpoints, or weed filer with"
+                    + " -allowUntrustedRemoteEndpoints";
 
     private static final List<Network> PRIVATE = Stream.of(
-            "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "::1/128", "fc00::/7")
-            .map(Network::of).toList();
+                    "10.0.0.0/8",
+                    "100.64.0.0/10",
+                    "127.0.0.0/8",
+                    "172.16.0.0/12",
+                    "192.168.0.0/16",
+                    "::1/128",
+                    "fc00::/7")
+            .map(Network::of)
+            .toList();
 
     /**
      * Networks that are not part of the public Internet. Source:
@@ -34,13 +43,44 @@ public enum EndpointPolicy {
      * https://www.iana.org/assignments/iana-ipv6-special-registry, and the multicast networks.
      */
     private static final List<Network> SPECIAL = Stream.of(
-            "0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24",
-            "192.31.196.0/24", "192.52.193.0/24", "192.88.99.0/24", "192.168.0.0/16", "192.175.48.0/24", "198.18.0.0/15",
-            "198.51.100.0/24", "203.0.113.0/24", "224.0.0.0/4", "240.0.0.0/4",
-            "::/96", "::ffff:0:0:0/96", "64:ff9b:1::/48", "100::/64", "100:0:0:1::/64", "2001::/23", "2001:db8::/32", "2620:4f:8000::/48",
-            "3fff::/20", "5f00::/16", "fc00::/7", "fe80::/10", "fec0::/10", "ff00::/8").map(Network::of).toList();
+                    "0.0.0.0/8",
+                    "10.0.0.0/8",
+                    "100.64.0.0/10",
+                    "127.0.0.0/8",
+                    "169.254.0.0/16",
+                    "172.16.0.0/12",
+                    "192.0.0.0/24",
+                    "192.0.2.0/24",
+                    "192.31.196.0/24",
+                    "192.52.193.0/24",
+                    "192.88.99.0/24",
+                    "192.168.0.0/16",
+                    "192.175.48.0/24",
+                    "198.18.0.0/15",
+                    "198.51.100.0/24",
+                    "203.0.113.0/24",
+                    "224.0.0.0/4",
+                    "240.0.0.0/4",
+                    "::/96",
+                    "::ffff:0:0:0/96",
+                    "64:ff9b:1::/48",
+                    "100::/64",
+                    "100:0:0:1::/64",
+                    "2001::/23",
+                    "2001:db8::/32",
+                    "2620:4f:8000::/48",
+                    "3fff::/20",
+                    "5f00::/16",
+                    "fc00::/7",
+                    "fe80::/10",
+                    "fec0::/10",
+                    "ff00::/8")
+            .map(Network::of)
+            .toList();
     /** Networks whose addresses embed an IPv4 address, mapped to the byte offset at which it starts. */
-    private static final Map<Network, Integer> TRANSLATED = Map.of(Network.of("64:ff9b::/96"), 12, Network.of("2002::/16"), 2);
+    private static final Map<Network, Integer> TRANSLATED =
+            Map.of(Network.of("64:ff9b::/96"), 12, Network.of("2002::/16"), 2);
+
     private static final int IPV4_BYTES = 4;
 
     /**
@@ -61,7 +101,8 @@ public enum EndpointPolicy {
 
         boolean contains(byte[] address) {
             int rest = bytes * Byte.SIZE - bits;
-            return address.length == bytes && new BigInteger(1, address).shiftRight(rest).equals(start.shiftRight(rest));
+            return address.length == bytes
+                    && new BigInteger(1, address).shiftRight(rest).equals(start.shiftRight(rest));
         }
     }
 
@@ -82,7 +123,8 @@ public enum EndpointPolicy {
     public void check(URI endpoint, String remedy) throws IOException {
         String host = endpoint.getHost();
         boolean isHttp = "http".equals(endpoint.getScheme()) || "https".equals(endpoint.getScheme());
-        if (host == null || !isHttp) throw new IOException("endpoint must look like https://host:port, got " + endpoint);
+        if (host == null || !isHttp)
+            throw new IOException("endpoint must look like https://host:port, got " + endpoint);
         if (this == ANY) return;
         requireAllowed(endpoint, host, remedy);
         // From now on the host cannot resolve to a disallowed address. Recheck any address that was cached before.
@@ -113,7 +155,8 @@ public enum EndpointPolicy {
 
     private static boolean isSpecial(byte[] address) {
         if (SPECIAL.stream().anyMatch(network -> network.contains(address))) return true;
-        return TRANSLATED.entrySet().stream().anyMatch(each -> each.getKey().contains(address)
-                && isSpecial(Arrays.copyOfRange(address, each.getValue(), each.getValue() + IPV4_BYTES)));
+        return TRANSLATED.entrySet().stream()
+                .anyMatch(each -> each.getKey().contains(address)
+                        && isSpecial(Arrays.copyOfRange(address, each.getValue(), each.getValue() + IPV4_BYTES)));
     }
 }

@@ -21,7 +21,8 @@ public final class ObjectUpload {
      * @throws IOException the content read error if that was the cause, otherwise the storage's error
      */
     public static RemoteObject put(
-            RemoteStorage storage, String bucket, String key, RemoteStorage.Content content, long bytes, String mime) throws IOException {
+            RemoteStorage storage, String bucket, String key, RemoteStorage.Content content, long bytes, String mime)
+            throws IOException {
         ObjectUpload upload = new ObjectUpload();
         try {
             return storage.put(bucket, key, (offset, length) -> upload.open(content, offset, length), bytes, mime);

@@ -21,6 +21,7 @@ public final class RemoteMounts {
     public static final String DIRECTORY = "/etc/remote";
     /** The file that lists the mounts, as a {@link RemoteStorageMapping}. */
     public static final String MAPPING = "mount.mapping";
+
     public static final String CONFIGURATION_SUFFIX = ".conf";
     /**
      * The extended attribute that holds the bucket and key of a file's object, as {@code bucket/key}. It keeps a file
@@ -77,9 +78,11 @@ public final class RemoteMounts {
     public List<String> pathsOf(Location object) {
         List<String> paths = new ArrayList<>();
         byDirectory.forEach((directory, mount) -> {
-            boolean isIn = mount.getName().equals(object.storage()) && mount.getBucket().equals(object.bucket())
+            boolean isIn = mount.getName().equals(object.storage())
+                    && mount.getBucket().equals(object.bucket())
                     && object.key().startsWith(prefix(mount));
-            if (isIn) paths.add(directory + "/" + object.key().substring(prefix(mount).length()));
+            if (isIn)
+                paths.add(directory + "/" + object.key().substring(prefix(mount).length()));
         });
         return paths;
     }
@@ -95,10 +98,12 @@ public final class RemoteMounts {
     /** Returns the location of a file's object, even if the file was renamed. */
     public Optional<Location> locate(String path, Entry file) {
         String known = file.getExtendedMap().containsKey(OBJECT_ATTRIBUTE)
-                ? file.getExtendedMap().get(OBJECT_ATTRIBUTE).toStringUtf8() : "";
+                ? file.getExtendedMap().get(OBJECT_ATTRIBUTE).toStringUtf8()
+                : "";
         int slash = known.indexOf('/');
         if (slash <= 0) return locate(path);
-        return Optional.of(new Location(file.getRemoteEntry().getStorageName(), known.substring(0, slash), known.substring(slash + 1)));
+        return Optional.of(new Location(
+                file.getRemoteEntry().getStorageName(), known.substring(0, slash), known.substring(slash + 1)));
     }
 
     /**
@@ -107,7 +112,9 @@ public final class RemoteMounts {
      */
     public static boolean hasLocalChanges(Entry file) {
         RemoteEntry known = file.getRemoteEntry();
-        return !file.hasRemoteEntry() || file.getAttributes().getMtime() > known.getRemoteMtime()
-                || file.getChunksList().stream().anyMatch(chunk -> chunk.getModifiedTsNs() > known.getLastLocalSyncTsNs());
+        return !file.hasRemoteEntry()
+                || file.getAttributes().getMtime() > known.getRemoteMtime()
+                || file.getChunksList().stream()
+                        .anyMatch(chunk -> chunk.getModifiedTsNs() > known.getLastLocalSyncTsNs());
     }
 }

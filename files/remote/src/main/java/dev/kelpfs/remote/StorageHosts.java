@@ -21,14 +21,16 @@ import java.util.stream.Stream;
 public final class StorageHosts extends InetAddressResolverProvider {
     /** The least recently checked hosts are evicted, which is safe because every request is preceded by a check. */
     private static final int MAX_HOSTS = 10_000;
-    private static final Set<String> HOSTS = Collections.newSetFromMap(Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-            return size() > MAX_HOSTS;
-        }
-    }));
+    private static final Set<String> HOSTS =
+            Collections.newSetFromMap(Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
+                private static final long serialVersionUID = 1L;
+
+                @Override
+                protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
+                    return size() > MAX_HOSTS;
+                }
+            }));
 
     /** Registers a host, so that from now on it resolves only to allowed addresses or not at all. */
     static void add(String host) {

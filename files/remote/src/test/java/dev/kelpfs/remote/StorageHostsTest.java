@@ -34,17 +34,23 @@ class StorageHostsTest {
     void blocksDnsRebindingToDisallowedNetwork() throws UnknownHostException {
         InetAddressResolver resolver = StorageHosts.checked(system);
         StorageHosts.add("Storage.example");
-        assertThat(resolver.lookupByName("storage.EXAMPLE", ANY)).containsExactly(InetAddress.getByName("93.184.216.34"));
+        assertThat(resolver.lookupByName("storage.EXAMPLE", ANY))
+                .containsExactly(InetAddress.getByName("93.184.216.34"));
 
         address = "198.18.0.1";
         assertThatThrownBy(() -> resolver.lookupByName("storage.example", ANY))
-                .isInstanceOf(UnknownHostException.class).hasMessageContainingAll("storage.example", "disallowed network");
-        assertThat(resolver.lookupByName("master.example", ANY)).as("a cluster server").hasSize(1);
+                .isInstanceOf(UnknownHostException.class)
+                .hasMessageContainingAll("storage.example", "disallowed network");
+        assertThat(resolver.lookupByName("master.example", ANY))
+                .as("a cluster server")
+                .hasSize(1);
         assertThat(resolver.lookupByAddress(new byte[4])).isEqualTo("found");
     }
 
     @Test
     void isRegisteredAsResolverProvider() {
-        assertThat(ServiceLoader.load(InetAddressResolverProvider.class)).singleElement().isInstanceOf(StorageHosts.class);
+        assertThat(ServiceLoader.load(InetAddressResolverProvider.class))
+                .singleElement()
+                .isInstanceOf(StorageHosts.class);
     }
 }

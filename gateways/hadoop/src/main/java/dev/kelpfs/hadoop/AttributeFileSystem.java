@@ -34,6 +34,7 @@ abstract class AttributeFileSystem extends FileSystem {
 
     /** Prefix of extended attributes in an entry. FUSE mounts use the same keys. */
     private static final String XATTR_PREFIX = "xattr-";
+
     private static final long BLOCK_BYTES = 128 << 20;
 
     private @Nullable Filer connected;
@@ -58,7 +59,8 @@ abstract class AttributeFileSystem extends FileSystem {
         super.initialize(name, configuration);
         setConf(configuration);
         ConnectionSettings settings = ConnectionSettings.of(name, configuration);
-        uri = URI.create(SCHEME + "://" + (name.getAuthority() == null ? settings.filer().http() : name.getAuthority()));
+        uri = URI.create(
+                SCHEME + "://" + (name.getAuthority() == null ? settings.filer().http() : name.getAuthority()));
         user = UserGroupInformation.getCurrentUser().getShortUserName();
         group = configuration.get("fs.seaweed.group", user);
         blockBytes = configuration.getLongBytes("fs.seaweed.block.size", BLOCK_BYTES);
@@ -118,7 +120,8 @@ abstract class AttributeFileSystem extends FileSystem {
     }
 
     @Override
-    public void setXAttr(Path path, String name, byte @Nullable [] value, EnumSet<XAttrSetFlag> flags) throws IOException {
+    public void setXAttr(Path path, String name, byte @Nullable [] value, EnumSet<XAttrSetFlag> flags)
+            throws IOException {
         edit(path, current -> {
             XAttrSetFlag.validate(name, current.containsExtended(XATTR_PREFIX + name), flags);
             ByteString stored = value == null ? ByteString.EMPTY : ByteString.copyFrom(value);
@@ -158,7 +161,8 @@ abstract class AttributeFileSystem extends FileSystem {
     @Override
     public void removeXAttr(Path path, String name) throws IOException {
         edit(path, current -> {
-            if (!current.containsExtended(XATTR_PREFIX + name)) throw new IOException(path + " has no extended attribute " + name);
+            if (!current.containsExtended(XATTR_PREFIX + name))
+                throw new IOException(path + " has no extended attribute " + name);
             return current.toBuilder().removeExtended(XATTR_PREFIX + name).build();
         });
     }
@@ -173,9 +177,14 @@ abstract class AttributeFileSystem extends FileSystem {
     @Override
     public boolean hasPathCapability(Path path, String capability) throws IOException {
         return switch (PathCapabilitiesSupport.validatePathCapabilityArgs(makeQualified(path), capability)) {
-            case CommonPathCapabilities.FS_APPEND, CommonPathCapabilities.FS_TRUNCATE, CommonPathCapabilities.FS_PERMISSIONS,
-                    CommonPathCapabilities.FS_XATTRS, CommonPathCapabilities.FS_CONCAT, CommonPathCapabilities.LEASE_RECOVERABLE,
-                    CommonPathCapabilities.ETAGS_AVAILABLE, CommonPathCapabilities.ETAGS_PRESERVED_IN_RENAME,
+            case CommonPathCapabilities.FS_APPEND,
+                    CommonPathCapabilities.FS_TRUNCATE,
+                    CommonPathCapabilities.FS_PERMISSIONS,
+                    CommonPathCapabilities.FS_XATTRS,
+                    CommonPathCapabilities.FS_CONCAT,
+                    CommonPathCapabilities.LEASE_RECOVERABLE,
+                    CommonPathCapabilities.ETAGS_AVAILABLE,
+                    CommonPathCapabilities.ETAGS_PRESERVED_IN_RENAME,
                     CommonPathCapabilities.VIRTUAL_BLOCK_LOCATIONS -> true;
             case CommonPathCapabilities.FS_CHECKSUMS -> hasChecksums();
             default -> super.hasPathCapability(path, capability);
@@ -218,7 +227,8 @@ abstract class AttributeFileSystem extends FileSystem {
 
     /** Builds the entry for a new directory or empty file. */
     final Entry created(String path, boolean directory, FsPermission permission) {
-        return EntryAttributes.created(nameOf(path), directory, permission.applyUMask(FsPermission.getUMask(getConf())), user, group);
+        return EntryAttributes.created(
+                nameOf(path), directory, permission.applyUMask(FsPermission.getUMask(getConf())), user, group);
     }
 
     static String nameOf(String path) {
@@ -229,7 +239,7 @@ abstract class AttributeFileSystem extends FileSystem {
     static void require(EntryOutcome outcome, Path path) throws IOException {
         String reason = path + ": " + outcome.getReason();
         switch (outcome.getRefusal()) {
-            case ENTRY_ACCEPTED -> { }
+            case ENTRY_ACCEPTED -> {}
             case ENTRY_NOT_FOUND -> throw new FileNotFoundException(reason);
             case ENTRY_EXISTS, ENTRY_IS_DIRECTORY -> throw new FileAlreadyExistsException(reason);
             case ENTRY_IS_FILE -> {
@@ -237,9 +247,13 @@ abstract class AttributeFileSystem extends FileSystem {
                 throw new ParentNotDirectoryException(reason);
             }
             case ENTRY_NOT_EMPTY -> throw new PathIsNotEmptyDirectoryException(path.toString());
-            case ENTRY_HAS_OTHER_WRITER, ENTRY_REFUSED, ENTRY_NAME_TOO_LONG, ENTRY_READ_ONLY, ENTRY_WRITE_ONCE, ENTRY_BUSY,
-                    UNRECOGNIZED ->
-                    throw new IOException(reason);
+            case ENTRY_HAS_OTHER_WRITER,
+                    ENTRY_REFUSED,
+                    ENTRY_NAME_TOO_LONG,
+                    ENTRY_READ_ONLY,
+                    ENTRY_WRITE_ONCE,
+                    ENTRY_BUSY,
+                    UNRECOGNIZED -> throw new IOException(reason);
         }
     }
 }

@@ -43,10 +43,12 @@ final class Concatenation {
         Set<String> all = new HashSet<>(sources);
         all.add(target);
         if (sources.isEmpty() || all.size() <= sources.size()) {
-            throw new IOException("expected one or more distinct source files other than " + target + ", got " + sources);
+            throw new IOException(
+                    "expected one or more distinct source files other than " + target + ", got " + sources);
         }
         for (String path : sources) {
-            if (!directory(path).equals(directory(target))) throw new IOException(path + " is not in the same directory as " + target);
+            if (!directory(path).equals(directory(target)))
+                throw new IOException(path + " is not in the same directory as " + target);
         }
         Concatenation concatenation = new Concatenation(edits, client, target);
         for (String path : all) edits.convertToChunks(path);
@@ -60,7 +62,8 @@ final class Concatenation {
 
     private Part part(String path, Entry file) throws IOException {
         Part part = new Part(path, file, new ArrayList<>(), new ArrayList<>());
-        client.data().visitChunks(file, chunk -> (chunk.getIsChunkManifest() ? part.manifests : part.chunks).add(chunk));
+        client.data()
+                .visitChunks(file, chunk -> (chunk.getIsChunkManifest() ? part.manifests : part.chunks).add(chunk));
         return part;
     }
 
@@ -71,22 +74,26 @@ final class Concatenation {
             long end = EntryContent.size(targetFile);
             for (Part part : parts) {
                 Entry now = closed(FileEdits.find(changes, part.path), part.path);
-                if (!now.equals(part.file)) throw new IOException(part.path + " was modified concurrently; nothing was appended to " + target);
+                if (!now.equals(part.file))
+                    throw new IOException(part.path + " was modified concurrently; nothing was appended to " + target);
                 requireOwnData(part.path, now, targetFile);
-                for (FileChunk chunk : part.chunks) extended.addChunks(chunk.toBuilder().setOffset(chunk.getOffset() + end));
+                for (FileChunk chunk : part.chunks)
+                    extended.addChunks(chunk.toBuilder().setOffset(chunk.getOffset() + end));
                 end += EntryContent.size(now);
             }
             changes.put(target, EntryAttributes.resized(extended.build(), end, edits.nowMillis()));
             for (Part part : parts) changes.delete(part.path, true);
             return end;
         });
-        List<FileChunk> unneeded = parts.stream().flatMap(part -> part.manifests.stream()).toList();
+        List<FileChunk> unneeded =
+                parts.stream().flatMap(part -> part.manifests.stream()).toList();
         if (!unneeded.isEmpty()) client.data().discard(unneeded);
     }
 
     /** Checks that the data being taken over cannot later be deleted through another name or by expiry. */
     private static void requireOwnData(String path, Entry file, Entry targetFile) throws IOException {
-        if (!file.getHardLinkId().isEmpty()) throw new IOException(path + " is a hard link, so its data is shared with other names");
+        if (!file.getHardLinkId().isEmpty())
+            throw new IOException(path + " is a hard link, so its data is shared with other names");
         if (file.getAttributes().getTtlSec() != targetFile.getAttributes().getTtlSec()) {
             throw new IOException(path + " has a different TTL than the target file");
         }

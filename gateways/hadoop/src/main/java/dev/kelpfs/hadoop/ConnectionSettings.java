@@ -29,13 +29,14 @@ record ConnectionSettings(ServerAddress filer, String replication, int chunkByte
      */
     static ConnectionSettings of(URI uri, Configuration configuration) throws IOException {
         String host = uri.getHost() == null ? configuration.get("fs.seaweed.filer.host", "localhost") : uri.getHost();
-        int port = uri.getHost() == null ? configuration.getInt("fs.seaweed.filer.port", DEFAULT_PORT)
+        int port = uri.getHost() == null
+                ? configuration.getInt("fs.seaweed.filer.port", DEFAULT_PORT)
                 : uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort();
         int grpcPort = configuration.getInt("fs.seaweed.filer.port.grpc", port + ServerAddress.GRPC_PORT_OFFSET);
         int chunkBytes = configuration.getInt("fs.seaweed.buffer.size", 4 << 20);
         if (chunkBytes < MIN_CHUNK_BYTES || chunkBytes > MAX_CHUNK_BYTES) {
-            throw new IOException(
-                    "fs.seaweed.buffer.size must be between " + MIN_CHUNK_BYTES + " and " + MAX_CHUNK_BYTES + ", got " + chunkBytes);
+            throw new IOException("fs.seaweed.buffer.size must be between " + MIN_CHUNK_BYTES + " and "
+                    + MAX_CHUNK_BYTES + ", got " + chunkBytes);
         }
         DataAccess data;
         try {
@@ -44,6 +45,9 @@ record ConnectionSettings(ServerAddress filer, String replication, int chunkByte
             throw new IOException(ACCESS + " " + unknown.getMessage(), unknown);
         }
         return new ConnectionSettings(
-                new ServerAddress(host, port, grpcPort), configuration.get("fs.seaweed.replication", "").strip(), chunkBytes, data);
+                new ServerAddress(host, port, grpcPort),
+                configuration.get("fs.seaweed.replication", "").strip(),
+                chunkBytes,
+                data);
     }
 }

@@ -29,12 +29,23 @@ final class EntryAttributes {
     static FileStatus status(Entry entry, Path path, long blockBytes) {
         FuseAttributes attributes = entry.getAttributes();
         boolean directory = EntryMode.isDirectory(entry);
-        String owner = attributes.getUserName().isEmpty() ? Integer.toUnsignedString(attributes.getUid()) : attributes.getUserName();
-        String group = attributes.getGroupNameCount() == 0 ? Integer.toUnsignedString(attributes.getGid()) : attributes.getGroupName(0);
+        String owner = attributes.getUserName().isEmpty()
+                ? Integer.toUnsignedString(attributes.getUid())
+                : attributes.getUserName();
+        String group = attributes.getGroupNameCount() == 0
+                ? Integer.toUnsignedString(attributes.getGid())
+                : attributes.getGroupName(0);
         return new EntryStatus(
-                directory ? 0 : EntryContent.size(entry), directory, blockBytes,
-                millis(attributes.getMtime(), attributes.getMtimeNs()), millis(attributes.getAtime(), attributes.getAtimeNs()),
-                permission(attributes.getFileMode()), owner, group, path, directory ? "" : etag(entry));
+                directory ? 0 : EntryContent.size(entry),
+                directory,
+                blockBytes,
+                millis(attributes.getMtime(), attributes.getMtimeNs()),
+                millis(attributes.getAtime(), attributes.getAtimeNs()),
+                permission(attributes.getFileMode()),
+                owner,
+                group,
+                path,
+                directory ? "" : etag(entry));
     }
 
     /** Derives an ETag from the last chunk's id and the file size, since every content change alters one of them. */
@@ -46,9 +57,13 @@ final class EntryAttributes {
 
     /** Builds the entry for a directory or empty file. The filer sets its timestamps. */
     static Entry created(String name, boolean directory, FsPermission permission, String owner, String group) {
-        return Entry.newBuilder().setName(name).setIsDirectory(directory)
+        return Entry.newBuilder()
+                .setName(name)
+                .setIsDirectory(directory)
                 .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(mode(permission, directory ? EntryMode.DIRECTORY : 0)).setUserName(owner).addGroupName(group))
+                        .setFileMode(mode(permission, directory ? EntryMode.DIRECTORY : 0))
+                        .setUserName(owner)
+                        .addGroupName(group))
                 .build();
     }
 
@@ -73,14 +88,17 @@ final class EntryAttributes {
     /** Returns the entry with new timestamps, in milliseconds since the epoch. -1 leaves a timestamp unchanged. */
     static Entry withTimes(Entry entry, long modifiedMillis, long accessedMillis) {
         FuseAttributes.Builder attributes = entry.getAttributes().toBuilder();
-        if (modifiedMillis >= 0) attributes.setMtime(modifiedMillis / MILLIS_PER_SECOND).setMtimeNs(nanos(modifiedMillis));
-        if (accessedMillis >= 0) attributes.setAtime(accessedMillis / MILLIS_PER_SECOND).setAtimeNs(nanos(accessedMillis));
+        if (modifiedMillis >= 0)
+            attributes.setMtime(modifiedMillis / MILLIS_PER_SECOND).setMtimeNs(nanos(modifiedMillis));
+        if (accessedMillis >= 0)
+            attributes.setAtime(accessedMillis / MILLIS_PER_SECOND).setAtimeNs(nanos(accessedMillis));
         return with(entry, attributes);
     }
 
     /** Returns the entry updated for a content change. */
     static Entry resized(Entry file, long bytes, long nowMillis) {
-        return withTimes(with(file, file.getAttributes().toBuilder().setFileSize(bytes).clearMd5()), nowMillis, -1);
+        return withTimes(
+                with(file, file.getAttributes().toBuilder().setFileSize(bytes).clearMd5()), nowMillis, -1);
     }
 
     private static Entry with(Entry entry, FuseAttributes.Builder attributes) {

@@ -15,10 +15,28 @@ final class EntryStatus extends FileStatus implements EtagSource {
 
     /** Creates the status of a file or directory. Directories have no blocks. */
     EntryStatus(
-            long bytes, boolean isDirectory, long blockBytes, long modifiedMillis, long accessedMillis, FsPermission permission,
-            String owner, String group, Path path, String etag) {
-        super(bytes, isDirectory, isDirectory ? 0 : 1, isDirectory ? 0 : blockBytes, modifiedMillis, accessedMillis, permission, owner,
-                group, null, path);
+            long bytes,
+            boolean isDirectory,
+            long blockBytes,
+            long modifiedMillis,
+            long accessedMillis,
+            FsPermission permission,
+            String owner,
+            String group,
+            Path path,
+            String etag) {
+        super(
+                bytes,
+                isDirectory,
+                isDirectory ? 0 : 1,
+                isDirectory ? 0 : blockBytes,
+                modifiedMillis,
+                accessedMillis,
+                permission,
+                owner,
+                group,
+                null,
+                path);
         this.etag = etag;
     }
 

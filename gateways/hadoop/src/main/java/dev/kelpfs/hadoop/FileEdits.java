@@ -95,8 +95,15 @@ final class FileEdits {
     void convertToChunks(String path) throws IOException {
         Entry file = filer.readable(path, requireFile(filer.find(path).orElseThrow(() -> missing(path)), path));
         if (file.getContent().isEmpty()) return;
-        rewrite(path, current -> current.getContent().isEmpty() ? current : current.toBuilder().clearContent()
-                .addChunks(filer.store(path, current.getContent().toByteArray(), 0, true)).build());
+        rewrite(
+                path,
+                current -> current.getContent().isEmpty()
+                        ? current
+                        : current.toBuilder()
+                                .clearContent()
+                                .addChunks(
+                                        filer.store(path, current.getContent().toByteArray(), 0, true))
+                                .build());
     }
 
     /** Returns the current time, for timestamping changes. */
@@ -128,7 +135,8 @@ final class FileEdits {
         List<FileChunk> chunks = new ArrayList<>(file.getChunksList());
         for (int i = 0; i < chunks.size(); ) {
             FileChunk chunk = chunks.get(i);
-            boolean isCut = chunk.getIsChunkManifest() && chunk.getOffset() < end && chunk.getOffset() + chunk.getSize() > end;
+            boolean isCut =
+                    chunk.getIsChunkManifest() && chunk.getOffset() < end && chunk.getOffset() + chunk.getSize() > end;
             if (isCut) chunks.addAll(client.data().listedIn(chunks.remove(i)));
             else i++;
         }

@@ -63,11 +63,12 @@ final class Filer {
 
     private Filer(ConnectionSettings settings, ClientTls tls) {
         this.settings = settings;
-        ThreadPoolExecutor threads =
-                new ThreadPoolExecutor(MAX_READS, MAX_READS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Filer::thread);
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                MAX_READS, MAX_READS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Filer::thread);
         threads.allowCoreThreadTimeOut(true);
         this.reads = threads;
-        FilerClientOptions options = FilerClientOptions.of(settings.filer()).withTls(tls).withAccess(settings.access());
+        FilerClientOptions options =
+                FilerClientOptions.of(settings.filer()).withTls(tls).withAccess(settings.access());
         this.client = FilerClient.connect(options);
         this.clock = options.clock();
         this.edits = new FileEdits(this, client, clock);
@@ -122,8 +123,14 @@ final class Filer {
      * @param needsDirectory whether to reject the request if the parent is missing; otherwise it is created
      */
     EntryOutcome create(String path, Entry entry, boolean exclusive, boolean needsDirectory) throws IOException {
-        return client.conditionally().create(ConditionalCreate.newBuilder().setNeedsDirectory(needsDirectory)
-                .setCreate(CreateEntryRequest.newBuilder().setDirectory(parent(path)).setEntry(entry).setOExcl(exclusive)).build());
+        return client.conditionally()
+                .create(ConditionalCreate.newBuilder()
+                        .setNeedsDirectory(needsDirectory)
+                        .setCreate(CreateEntryRequest.newBuilder()
+                                .setDirectory(parent(path))
+                                .setEntry(entry)
+                                .setOExcl(exclusive))
+                        .build());
     }
 
     /**
@@ -132,7 +139,12 @@ final class Filer {
      * @param replaces whether to replace an existing file or empty directory
      */
     EntryOutcome rename(String from, String to, boolean replaces) throws IOException {
-        return client.conditionally().rename(ConditionalRename.newBuilder().setFrom(from).setTo(to).setReplaces(replaces).build());
+        return client.conditionally()
+                .rename(ConditionalRename.newBuilder()
+                        .setFrom(from)
+                        .setTo(to)
+                        .setReplaces(replaces)
+                        .build());
     }
 
     /**
@@ -146,7 +158,8 @@ final class Filer {
         if (outcome.getRefusal() == EntryRefusal.ENTRY_NOT_FOUND) {
             throw new FileNotFoundException(request.getPath() + " was moved or deleted");
         }
-        if (outcome.getRefusal() != EntryRefusal.ENTRY_ACCEPTED) throw new FilerException(Reason.REJECTED, outcome.getReason());
+        if (outcome.getRefusal() != EntryRefusal.ENTRY_ACCEPTED)
+            throw new FilerException(Reason.REJECTED, outcome.getReason());
         return outcome;
     }
 
@@ -157,9 +170,13 @@ final class Filer {
 
     /** Builds a piece of content for the filer to store. */
     ContentPiece piece(byte[] content, long offset, boolean synced) {
-        return ContentPiece.newBuilder().setContent(ByteString.copyFrom(content)).setOffset(offset).setSynced(synced)
+        return ContentPiece.newBuilder()
+                .setContent(ByteString.copyFrom(content))
+                .setOffset(offset)
+                .setSynced(synced)
                 .setModifiedTsNs(EpochNanos.now(clock))
-                .setReplication(settings.replication()).build();
+                .setReplication(settings.replication())
+                .build();
     }
 
     /**
@@ -170,7 +187,11 @@ final class Filer {
     boolean delete(String path, boolean recursive) throws IOException {
         try {
             return client.delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(parent(path)).setName(name(path)).setIsDeleteData(true).setIsRecursive(recursive).build());
+                    .setDirectory(parent(path))
+                    .setName(name(path))
+                    .setIsDeleteData(true)
+                    .setIsRecursive(recursive)
+                    .build());
         } catch (FilerException rejected) {
             if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
             throw new PathIsNotEmptyDirectoryException(path);
@@ -196,9 +217,11 @@ final class Filer {
     Entry readable(String path, Entry file) throws IOException {
         Entry fetched = client.withContent(path, file);
         String link = fetched.getAttributes().getSymlinkTarget();
-        if (!link.isEmpty()) throw new IOException(path + " is a symbolic link to " + link + "; following links is not supported");
+        if (!link.isEmpty())
+            throw new IOException(path + " is a symbolic link to " + link + "; following links is not supported");
         if (EntryContent.isEncryptedByGateway(fetched)) {
-            throw new IOException(path + " is encrypted by the S3 gateway and can only be read through it, for example with s3a://");
+            throw new IOException(
+                    path + " is encrypted by the S3 gateway and can only be read through it, for example with s3a://");
         }
         return fetched;
     }
@@ -231,13 +254,15 @@ final class Filer {
      * @param content must not be modified afterwards
      */
     CompletableFuture<FileChunk> storeAsync(String path, byte[] content, long offset, boolean synced) {
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return store(path, content, offset, synced);
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
-        }, uploads);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return store(path, content, offset, synced);
+                    } catch (IOException failed) {
+                        throw new UncheckedIOException(failed);
+                    }
+                },
+                uploads);
     }
 
     /** Makes all data written to the given volumes so far durable. */

@@ -12,6 +12,7 @@ import java.util.Deque;
 final class FlushedPieces {
     /** Start offsets of the stored pieces, with the last on top. Pieces are contiguous. */
     private final Deque<Integer> starts = new ArrayDeque<>();
+
     private int end;
 
     /**

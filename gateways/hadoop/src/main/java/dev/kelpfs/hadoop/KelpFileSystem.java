@@ -47,10 +47,14 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     }
 
     @Override
-    protected CompletableFuture<FSDataInputStream> openFileWithOptions(Path path, OpenFileParameters parameters) throws IOException {
+    protected CompletableFuture<FSDataInputStream> openFileWithOptions(Path path, OpenFileParameters parameters)
+            throws IOException {
         AbstractFSBuilderImpl.rejectUnknownMandatoryKeys(
-                parameters.getMandatoryKeys(), Options.OpenFileOptions.FS_OPTION_OPENFILE_STANDARD_OPTIONS, "for " + path);
-        ReadPolicy policy = ReadPolicy.of(parameters.getOptions().get(Options.OpenFileOptions.FS_OPTION_OPENFILE_READ_POLICY, ""));
+                parameters.getMandatoryKeys(),
+                Options.OpenFileOptions.FS_OPTION_OPENFILE_STANDARD_OPTIONS,
+                "for " + path);
+        ReadPolicy policy =
+                ReadPolicy.of(parameters.getOptions().get(Options.OpenFileOptions.FS_OPTION_OPENFILE_READ_POLICY, ""));
         CompletableFuture<FSDataInputStream> opened = new CompletableFuture<>();
         try {
             opened.complete(open(path, policy));
@@ -63,26 +67,39 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     private FSDataInputStream open(Path path, ReadPolicy policy) throws IOException {
         statistics.incrementReadOps(1);
         Entry file = filer().readable(text(path), FileEdits.requireFile(entry(path), path));
-        return new FSDataInputStream(
-                new KelpInputStream(new OpenedFile(filer(), text(path), file), policy, StreamStatistics.ofReads(statistics)));
+        return new FSDataInputStream(new KelpInputStream(
+                new OpenedFile(filer(), text(path), file), policy, StreamStatistics.ofReads(statistics)));
     }
 
     @Override
     public FSDataOutputStream create(
-            Path path, FsPermission permission, boolean overwrite, int bufferSize, short replication, long blockSize,
-            @Nullable Progressable progress) throws IOException {
+            Path path,
+            FsPermission permission,
+            boolean overwrite,
+            int bufferSize,
+            short replication,
+            long blockSize,
+            @Nullable Progressable progress)
+            throws IOException {
         return create(path, permission, overwrite, false);
     }
 
     @Override
     public FSDataOutputStream createNonRecursive(
-            Path path, FsPermission permission, EnumSet<CreateFlag> flags, int bufferSize, short replication, long blockSize,
-            @Nullable Progressable progress) throws IOException {
+            Path path,
+            FsPermission permission,
+            EnumSet<CreateFlag> flags,
+            int bufferSize,
+            short replication,
+            long blockSize,
+            @Nullable Progressable progress)
+            throws IOException {
         if (flags.contains(CreateFlag.APPEND)) return append(path, bufferSize, progress);
         return create(path, permission, flags.contains(CreateFlag.OVERWRITE), true);
     }
 
-    private FSDataOutputStream create(Path path, FsPermission permission, boolean overwrite, boolean needsDirectory) throws IOException {
+    private FSDataOutputStream create(Path path, FsPermission permission, boolean overwrite, boolean needsDirectory)
+            throws IOException {
         statistics.incrementWriteOps(1);
         String text = text(path);
         if (text.equals("/")) throw new FileAlreadyExistsException(path + " is a directory");
@@ -90,7 +107,8 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         Entry file = created(text, false, permission);
         EntryOutcome outcome = filer().create(text, EntryAttributes.openedBy(writer, file), !overwrite, needsDirectory);
         require(outcome, path);
-        return new FSDataOutputStream(new KelpOutputStream(filer(), text, writer, 0, StreamStatistics.ofWrites(statistics)), null);
+        return new FSDataOutputStream(
+                new KelpOutputStream(filer(), text, writer, 0, StreamStatistics.ofWrites(statistics)), null);
     }
 
     @Override
@@ -99,7 +117,9 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         ByteString writer = filer().newWriter();
         long length = EntryContent.size(filer().edits().append(text(path), writer));
         return new FSDataOutputStream(
-                new KelpOutputStream(filer(), text(path), writer, length, StreamStatistics.ofWrites(statistics)), null, length);
+                new KelpOutputStream(filer(), text(path), writer, length, StreamStatistics.ofWrites(statistics)),
+                null,
+                length);
     }
 
     /**
@@ -114,9 +134,12 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         String source = text(from);
         String target = text(to);
         if (source.equals("/")) return false;
-        if (source.equals(target)) return find(from).filter(entry -> !EntryMode.isDirectory(entry)).isPresent();
-        Optional<EntryOutcome> direct = target.equals("/") ? Optional.empty() : Optional.of(filer().rename(source, target, false));
-        if (direct.isPresent() && direct.get().getRefusal() != EntryRefusal.ENTRY_EXISTS) return isDone(direct.get(), source, target);
+        if (source.equals(target))
+            return find(from).filter(entry -> !EntryMode.isDirectory(entry)).isPresent();
+        Optional<EntryOutcome> direct =
+                target.equals("/") ? Optional.empty() : Optional.of(filer().rename(source, target, false));
+        if (direct.isPresent() && direct.get().getRefusal() != EntryRefusal.ENTRY_EXISTS)
+            return isDone(direct.get(), source, target);
         if (find(to).filter(EntryMode::isDirectory).isEmpty()) return false;
         String inside = (target.equals("/") ? "" : target) + "/" + nameOf(source);
         return !inside.equals(source) && isDone(filer().rename(source, inside, false), source, inside);
@@ -126,7 +149,12 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         return switch (outcome.getRefusal()) {
             case ENTRY_ACCEPTED -> true;
             case ENTRY_NOT_FOUND, ENTRY_EXISTS, ENTRY_IS_FILE, ENTRY_IS_DIRECTORY, ENTRY_NOT_EMPTY -> false;
-            case ENTRY_HAS_OTHER_WRITER, ENTRY_REFUSED, ENTRY_NAME_TOO_LONG, ENTRY_READ_ONLY, ENTRY_WRITE_ONCE, ENTRY_BUSY,
+            case ENTRY_HAS_OTHER_WRITER,
+                    ENTRY_REFUSED,
+                    ENTRY_NAME_TOO_LONG,
+                    ENTRY_READ_ONLY,
+                    ENTRY_WRITE_ONCE,
+                    ENTRY_BUSY,
                     UNRECOGNIZED -> {
                 if (to.startsWith(from + "/")) yield false;
                 throw new IOException("cannot rename " + from + " to " + to + ": " + outcome.getReason());
@@ -189,7 +217,8 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         Path directory = makeQualified(path);
         if (entries.isEmpty() && token == null) {
             Entry itself = entry(path);
-            FileStatus[] alone = EntryMode.isDirectory(itself) ? new FileStatus[0] : new FileStatus[] {status(itself, directory)};
+            FileStatus[] alone =
+                    EntryMode.isDirectory(itself) ? new FileStatus[0] : new FileStatus[] {status(itself, directory)};
             return new DirectoryEntries(alone, new byte[0], false);
         }
         FileStatus[] page = new FileStatus[entries.size()];
@@ -198,14 +227,16 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
             // If a name contains a colon, Path(String) would parse the part before it as a scheme.
             page[i] = status(entry, new Path(directory, new Path(null, null, entry.getName())));
         }
-        byte[] last = entries.isEmpty() ? new byte[0] : entries.get(page.length - 1).getNameBytes().toByteArray();
+        byte[] last = entries.isEmpty()
+                ? new byte[0]
+                : entries.get(page.length - 1).getNameBytes().toByteArray();
         return new DirectoryEntries(page, last, page.length == PAGE_SIZE);
     }
 
     @Override
     protected RemoteIterator<LocatedFileStatus> listLocatedStatus(Path path, PathFilter filter) throws IOException {
-        RemoteIterator<FileStatus> wanted =
-                RemoteIterators.filteringRemoteIterator(listStatusIterator(path), status -> filter.accept(status.getPath()));
+        RemoteIterator<FileStatus> wanted = RemoteIterators.filteringRemoteIterator(
+                listStatusIterator(path), status -> filter.accept(status.getPath()));
         return RemoteIterators.mappingRemoteIterator(
                 wanted, status -> new EntryStatus.Located(status, getFileBlockLocations(status, 0, status.getLen())));
     }
@@ -217,7 +248,8 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         if (text.equals("/")) return true;
         Entry directory = created(text, true, permission);
         EntryOutcome outcome = filer().create(text, directory, true, false);
-        boolean alreadyExists = outcome.getRefusal() == EntryRefusal.ENTRY_EXISTS && EntryMode.isDirectory(outcome.getEntry());
+        boolean alreadyExists =
+                outcome.getRefusal() == EntryRefusal.ENTRY_EXISTS && EntryMode.isDirectory(outcome.getEntry());
         if (!alreadyExists) require(outcome, path);
         return true;
     }
@@ -268,7 +300,11 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
      */
     @Override
     public boolean recoverLease(Path path) throws IOException {
-        edit(path, current -> FileEdits.requireFile(current, path).toBuilder().removeExtended(EntryAttributes.WRITER_KEY).build());
+        edit(
+                path,
+                current -> FileEdits.requireFile(current, path).toBuilder()
+                        .removeExtended(EntryAttributes.WRITER_KEY)
+                        .build());
         return true;
     }
 

@@ -28,8 +28,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe.
  */
-final class KelpInputStream extends FSInputStream implements ByteBufferReadable, ByteBufferPositionedReadable, CanUnbuffer, CanSetReadahead,
-        CanSetDropBehind, StreamCapabilities, IOStatisticsSource {
+final class KelpInputStream extends FSInputStream
+        implements ByteBufferReadable,
+                ByteBufferPositionedReadable,
+                CanUnbuffer,
+                CanSetReadahead,
+                CanSetDropBehind,
+                StreamCapabilities,
+                IOStatisticsSource {
     static final int BLOCK_BYTES = 64 << 10;
 
     /** Up to this distance, reading and discarding is cheaper than a new request. */
@@ -41,6 +47,7 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
     private long position;
     /** End offset of the last read, or -1 before the first. */
     private long lastEnd = -1;
+
     private volatile Block block = Block.NONE;
     private @Nullable InputStream ahead;
     private long aheadPosition;
@@ -125,12 +132,14 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
         }
         if (length >= BLOCK_BYTES) {
             int count = stream.read(to, offset, length);
-            if (count < 0) throw new EOFException(file + " ended unexpectedly at byte " + position + " of " + file.length());
+            if (count < 0)
+                throw new EOFException(file + " ended unexpectedly at byte " + position + " of " + file.length());
             aheadPosition += count;
             return count;
         }
         byte[] bytes = stream.readNBytes((int) Math.min(BLOCK_BYTES, file.length() - position));
-        if (bytes.length == 0) throw new EOFException(file + " ended unexpectedly at byte " + position + " of " + file.length());
+        if (bytes.length == 0)
+            throw new EOFException(file + " ended unexpectedly at byte " + position + " of " + file.length());
         block = new Block(position, bytes);
         aheadPosition += bytes.length;
         return block.read(position, to, offset, length);
@@ -216,7 +225,8 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
         requireOpen();
         Objects.requireNonNull(allocate, "allocate");
         for (FileRange range : ranges) {
-            if (range.getLength() < 0) throw new IllegalArgumentException("range length must not be negative: " + range);
+            if (range.getLength() < 0)
+                throw new IllegalArgumentException("range length must not be negative: " + range);
             if (range.getOffset() < 0 || range.getOffset() + range.getLength() > file.length()) {
                 throw new EOFException(range + " is out of bounds for " + file + " (" + file.length() + " bytes)");
             }
@@ -246,8 +256,12 @@ final class KelpInputStream extends FSInputStream implements ByteBufferReadable,
     @Override
     public boolean hasCapability(String capability) {
         return switch (capability.toLowerCase(Locale.ROOT)) {
-            case StreamCapabilities.READAHEAD, StreamCapabilities.DROPBEHIND, StreamCapabilities.UNBUFFER,
-                    StreamCapabilities.READBYTEBUFFER, StreamCapabilities.PREADBYTEBUFFER, StreamCapabilities.VECTOREDIO,
+            case StreamCapabilities.READAHEAD,
+                    StreamCapabilities.DROPBEHIND,
+                    StreamCapabilities.UNBUFFER,
+                    StreamCapabilities.READBYTEBUFFER,
+                    StreamCapabilities.PREADBYTEBUFFER,
+                    StreamCapabilities.VECTOREDIO,
                     StreamCapabilities.IOSTATISTICS -> true;
             default -> false;
         };

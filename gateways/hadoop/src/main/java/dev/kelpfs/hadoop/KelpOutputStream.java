@@ -56,16 +56,19 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
     private final List<FileChunk> stored = new ArrayList<>();
     /** Volumes that hold unsynced data. */
     private final Set<VolumeId> volumes = new HashSet<>();
+
     private byte[] block = NONE;
     /**
      * The buffer of a finished upload, reused for the next block because arrays of this size are costly to
      * garbage-collect.
      */
     private byte[] spare = NONE;
+
     private int length;
     private long blockStart;
     /** Set by the first {@link #hsync}. From then on, every upload waits for an fsync on all replicas. */
     private boolean synced;
+
     private @Nullable IOException failure;
     private boolean closed;
 
@@ -227,7 +230,13 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         awaitUploads(0);
         if (stored.isEmpty() && piece.getContent().isEmpty() && !last && !durable) return;
         EntryOutcome outcome = filer.write(ContentWrite.newBuilder()
-                .setPath(path).setWriter(writer).addAllChunks(stored).setPiece(piece).setLast(last).setDurable(durable).build());
+                .setPath(path)
+                .setWriter(writer)
+                .addAllChunks(stored)
+                .setPiece(piece)
+                .setLast(last)
+                .setDurable(durable)
+                .build());
         stored.clear();
         if (outcome.hasStored()) trackVolume(outcome.getStored());
     }
@@ -281,7 +290,8 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
 
     /** Deletes the uploaded data that the file can no longer accept, for example because it was deleted. */
     private void discardUnused(IOException failed) {
-        boolean isCertain = failed instanceof FileNotFoundException || (failed instanceof Rejection rejection && rejection.changedNothing());
+        boolean isCertain = failed instanceof FileNotFoundException
+                || (failed instanceof Rejection rejection && rejection.changedNothing());
         while (!uploads.isEmpty()) {
             try {
                 stored.add(Filer.await(uploads.remove().chunk));
@@ -300,7 +310,8 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
 
     private IOException earlierFailure(IOException first) {
         String reason = path + ": an earlier write failed: " + first.getMessage();
-        IOException repeated = first instanceof FileNotFoundException ? new FileNotFoundException(reason) : new IOException(reason);
+        IOException repeated =
+                first instanceof FileNotFoundException ? new FileNotFoundException(reason) : new IOException(reason);
         repeated.initCause(first);
         return repeated;
     }

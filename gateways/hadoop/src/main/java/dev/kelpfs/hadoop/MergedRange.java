@@ -38,8 +38,10 @@ record MergedRange(List<FileRange> ranges) {
         long end = 0;
         for (FileRange range : sorted) {
             if (!group.isEmpty()) {
-                if (range.getOffset() < end) throw new IllegalArgumentException("ranges overlap at byte " + range.getOffset());
-                boolean fits = range.getOffset() + range.getLength() - group.get(0).getOffset() <= MAX_BYTES;
+                if (range.getOffset() < end)
+                    throw new IllegalArgumentException("ranges overlap at byte " + range.getOffset());
+                boolean fits =
+                        range.getOffset() + range.getLength() - group.get(0).getOffset() <= MAX_BYTES;
                 if (range.getOffset() - end > MAX_GAP_BYTES || !fits) {
                     merged.add(new MergedRange(List.copyOf(group)));
                     group.clear();

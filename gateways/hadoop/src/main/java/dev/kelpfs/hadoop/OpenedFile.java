@@ -42,7 +42,8 @@ final class OpenedFile {
     void readFully(long offset, byte[] to, int start, int count) throws IOException {
         try (InputStream in = open(offset, count)) {
             int done = in.readNBytes(to, start, count);
-            if (done < count) throw new EOFException(path + " ended unexpectedly at byte " + (offset + done) + " of " + length);
+            if (done < count)
+                throw new EOFException(path + " ended unexpectedly at byte " + (offset + done) + " of " + length);
         }
     }
 

@@ -28,7 +28,7 @@ enum ReadPolicy {
                 case "random", "vector", "parquet", "orc", "columnar", "hbase" -> {
                     return RANDOM;
                 }
-                default -> { }
+                default -> {}
             }
         }
         return ADAPTIVE;

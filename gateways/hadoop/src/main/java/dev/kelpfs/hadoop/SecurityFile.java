@@ -21,7 +21,8 @@ import java.util.Optional;
  * <p>Source: docs/protocol/configuration.md, Files and environment, TLS between servers.
  */
 final class SecurityFile {
-    private static final TextFileReader FILES = file -> Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+    private static final TextFileReader FILES =
+            file -> Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
 
     private SecurityFile() {}
 
@@ -32,9 +33,11 @@ final class SecurityFile {
      * @throws IOException if the file is unusable; the message gives the reason
      */
     static ClientTls tls() throws IOException {
-        ConfigurationDirectory places = ConfigurationDirectory.of("", Optional.of(Path.of(System.getProperty("user.home", "/"))));
+        ConfigurationDirectory places =
+                ConfigurationDirectory.of("", Optional.of(Path.of(System.getProperty("user.home", "/"))));
         try {
-            Configuration settings = new ConfigurationLoader(places, FILES, System.getenv(), new KnownKeys(List.of(TlsSettings.KEYS)))
+            Configuration settings = new ConfigurationLoader(
+                            places, FILES, System.getenv(), new KnownKeys(List.of(TlsSettings.KEYS)))
                     .loadStrict(List.of("security"), Configuration.of(Map.of()));
             return new TlsSettings(settings, FILES).client();
         } catch (ConfigurationException unusable) {

@@ -18,18 +18,22 @@ final class StreamStatistics {
 
     private StreamStatistics(FileSystem.@Nullable Statistics all, String bytes, String failures, boolean writes) {
         this.all = all;
-        this.own = IOStatisticsBinding.iostatisticsStore().withCounters(bytes, failures).build();
+        this.own = IOStatisticsBinding.iostatisticsStore()
+                .withCounters(bytes, failures)
+                .build();
         this.bytes = own.getCounterReference(bytes);
         this.failures = own.getCounterReference(failures);
         this.writes = writes;
     }
 
     static StreamStatistics ofReads(FileSystem.@Nullable Statistics all) {
-        return new StreamStatistics(all, StreamStatisticNames.STREAM_READ_BYTES, StreamStatisticNames.STREAM_READ_EXCEPTIONS, false);
+        return new StreamStatistics(
+                all, StreamStatisticNames.STREAM_READ_BYTES, StreamStatisticNames.STREAM_READ_EXCEPTIONS, false);
     }
 
     static StreamStatistics ofWrites(FileSystem.@Nullable Statistics all) {
-        return new StreamStatistics(all, StreamStatisticNames.STREAM_WRITE_BYTES, StreamStatisticNames.STREAM_WRITE_EXCEPTIONS, true);
+        return new StreamStatistics(
+                all, StreamStatisticNames.STREAM_WRITE_BYTES, StreamStatisticNames.STREAM_WRITE_EXCEPTIONS, true);
     }
 
     /** Adds to the calling thread's counters, because Spark reads its task metrics per thread. */

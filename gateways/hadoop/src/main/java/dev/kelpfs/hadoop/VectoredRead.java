@@ -26,21 +26,26 @@ final class VectoredRead {
      * @return the number of bytes that will be read
      */
     static long start(
-            OpenedFile file, List<? extends FileRange> ranges, IntFunction<ByteBuffer> allocate, OpenCheck requireOpen) {
+            OpenedFile file,
+            List<? extends FileRange> ranges,
+            IntFunction<ByteBuffer> allocate,
+            OpenCheck requireOpen) {
         List<MergedRange> merged = MergedRange.of(ranges);
         for (FileRange range : ranges) range.setData(new CompletableFuture<>());
         for (MergedRange part : merged) file.runAsync(() -> read(file, part, allocate, requireOpen));
         return merged.stream().mapToLong(MergedRange::length).sum();
     }
 
-    private static void read(OpenedFile file, MergedRange merged, IntFunction<ByteBuffer> allocate, OpenCheck requireOpen) {
+    private static void read(
+            OpenedFile file, MergedRange merged, IntFunction<ByteBuffer> allocate, OpenCheck requireOpen) {
         try {
             requireOpen.run();
             byte[] bytes = new byte[merged.length()];
             file.readFully(merged.offset(), bytes, 0, bytes.length);
             for (FileRange range : merged.ranges()) {
                 ByteBuffer data = allocate.apply(range.getLength());
-                data.put(bytes, (int) (range.getOffset() - merged.offset()), range.getLength()).flip();
+                data.put(bytes, (int) (range.getOffset() - merged.offset()), range.getLength())
+                        .flip();
                 range.getData().complete(data);
             }
         } catch (IOException | RuntimeException | OutOfMemoryError failed) {

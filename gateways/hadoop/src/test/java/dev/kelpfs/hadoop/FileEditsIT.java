@@ -76,8 +76,13 @@ class FileEditsIT {
 
     /** Creates a file as a non-Hadoop client would. */
     private static Path create(String name, Entry.Builder file) throws IOException {
-        file.setName(name).setAttributes(FuseAttributes.newBuilder().setMtime(1).setCrtime(1).setFileMode(0644));
-        client.create(CreateEntryRequest.newBuilder().setDirectory("/others").setEntry(file).build());
+        file.setName(name)
+                .setAttributes(
+                        FuseAttributes.newBuilder().setMtime(1).setCrtime(1).setFileMode(0644));
+        client.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/others")
+                .setEntry(file)
+                .build());
         return new Path("/others", name);
     }
 
@@ -126,8 +131,12 @@ class FileEditsIT {
         Path whole = create("whole", Entry.newBuilder().setContent(ByteString.copyFromUtf8("one")));
         Path elsewhere = write("/others/below/file", "two");
         assertThatThrownBy(() -> files.concat(whole, new Path[] {elsewhere})).hasMessageContaining("directory");
-        Path link = create("link", Entry.newBuilder().setContent(ByteString.copyFromUtf8("two"))
-                .setHardLinkId(ByteString.copyFromUtf8("a link of 17 byte")).setHardLinkCounter(2));
+        Path link = create(
+                "link",
+                Entry.newBuilder()
+                        .setContent(ByteString.copyFromUtf8("two"))
+                        .setHardLinkId(ByteString.copyFromUtf8("a link of 17 byte"))
+                        .setHardLinkCounter(2));
         assertThatThrownBy(() -> files.concat(whole, new Path[] {link})).hasMessageContaining("hard link");
         assertThat(read(whole) + read(link)).isEqualTo("onetwo");
     }
@@ -138,7 +147,9 @@ class FileEditsIT {
         assertThat(read(path)).isEqualTo("hello world");
         files.truncate(path, 5);
         assertThat(read(path)).isEqualTo("hello");
-        assertThat(files.getFileStatus(path).getModificationTime()).as("truncate updates the modification time").isGreaterThan(1000);
+        assertThat(files.getFileStatus(path).getModificationTime())
+                .as("truncate updates the modification time")
+                .isGreaterThan(1000);
 
         Path other = create("other", Entry.newBuilder().setContent(ByteString.copyFromUtf8("hello")));
         try (FSDataOutputStream out = files.append(other)) {
@@ -150,14 +161,27 @@ class FileEditsIT {
     /** Otherwise they would silently read as zeros or as ciphertext. */
     @Test
     void rejectsRemoteAndEncryptedContent() throws Exception {
-        Path elsewhere = create("elsewhere", Entry.newBuilder()
-                .setRemoteEntry(RemoteEntry.newBuilder().setStorageName("gone").setRemoteSize(5).setRemoteMtime(2)));
+        Path elsewhere = create(
+                "elsewhere",
+                Entry.newBuilder()
+                        .setRemoteEntry(RemoteEntry.newBuilder()
+                                .setStorageName("gone")
+                                .setRemoteSize(5)
+                                .setRemoteMtime(2)));
         assertThat(files.getFileStatus(elsewhere).getLen()).isEqualTo(5);
-        assertThatThrownBy(() -> files.open(elsewhere)).isInstanceOf(IOException.class).hasMessageContaining("remote storage");
+        assertThatThrownBy(() -> files.open(elsewhere))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("remote storage");
 
-        FileChunk chunk = FileChunk.newBuilder().setFileId("3,01637037d6").setSize(5).setSseType(SSEType.SSE_S3).build();
+        FileChunk chunk = FileChunk.newBuilder()
+                .setFileId("3,01637037d6")
+                .setSize(5)
+                .setSseType(SSEType.SSE_S3)
+                .build();
         Path encrypted = create("encrypted", Entry.newBuilder().addChunks(chunk));
-        assertThatThrownBy(() -> files.open(encrypted)).isInstanceOf(IOException.class).hasMessageContaining("S3 gateway");
+        assertThatThrownBy(() -> files.open(encrypted))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("S3 gateway");
     }
 
     @Test
@@ -167,9 +191,12 @@ class FileEditsIT {
         Path path = new Path("/synced");
         byte[] content = new byte[18_000_000];
         new Random(7).nextBytes(content);
-        try (FileSystem smallBuffer = FileSystem.newInstance(small); FSDataOutputStream out = smallBuffer.create(path)) {
+        try (FileSystem smallBuffer = FileSystem.newInstance(small);
+                FSDataOutputStream out = smallBuffer.create(path)) {
             out.write(content);
-            assertThat(files.getFileStatus(path).getLen()).as("a large file is committed in parts").isGreaterThan(16_000_000);
+            assertThat(files.getFileStatus(path).getLen())
+                    .as("a large file is committed in parts")
+                    .isGreaterThan(16_000_000);
             out.hflush();
             List<String> flushed = chunks(path);
             out.hsync();
@@ -198,20 +225,24 @@ class FileEditsIT {
             }
             try (FSDataInputStream in = viaFiler.open(path)) {
                 in.seek(2);
-                assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("llo, kelp");
+                assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                        .isEqualTo("llo, kelp");
             }
         }
 
         ServerAddress nowhere = ServerAddress.parse("127.0.0.1:1");
         FileId id = FileId.parse(chunks(path).get(0));
-        try (KelpClient alone = KelpClient.connect(ClientOptions.of(nowhere).withRetryTimeout(Duration.ZERO).through(filer.address()))) {
+        try (KelpClient alone = KelpClient.connect(
+                ClientOptions.of(nowhere).withRetryTimeout(Duration.ZERO).through(filer.address()))) {
             assertThat(alone.get(id).orElseThrow().readAll()).isNotEmpty();
             assertThat(alone.deleteAll(List.of(id))).containsExactly(new DeleteOutcome.Deleted(id));
         }
     }
 
     private static List<String> chunks(Path path) throws IOException {
-        return client.find(path.toString()).orElseThrow().getChunksList().stream().map(FileChunk::getFileId).toList();
+        return client.find(path.toString()).orElseThrow().getChunksList().stream()
+                .map(FileChunk::getFileId)
+                .toList();
     }
 
     /**
@@ -226,7 +257,8 @@ class FileEditsIT {
         comparing.set("dfs.checksum.combine.mode", "COMPOSITE_CRC");
         try (FileSystem summing = FileSystem.newInstance(comparing)) {
             assertThat(summing.getFileChecksum(path).getAlgorithmName()).isEqualTo("COMPOSITE-CRC32C");
-            assertThat(HexFormat.of().formatHex(summing.getFileChecksum(path).getBytes())).isEqualTo("e3069283");
+            assertThat(HexFormat.of().formatHex(summing.getFileChecksum(path).getBytes()))
+                    .isEqualTo("e3069283");
             assertThat(summing.getFileChecksum(path, 0).getBytes()).containsOnly(0);
         }
     }

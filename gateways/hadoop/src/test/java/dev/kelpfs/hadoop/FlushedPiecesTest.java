@@ -26,7 +26,9 @@ class FlushedPiecesTest {
             end = Math.min(BLOCK, end + 1 + random.nextInt(1500));
             int start = flushed.flush(end);
             pieces.removeIf(piece -> piece.start() >= start);
-            assertThat(pieces.isEmpty() ? 0 : pieces.get(pieces.size() - 1).end()).as("no gap, seed %d", seed).isEqualTo(start);
+            assertThat(pieces.isEmpty() ? 0 : pieces.get(pieces.size() - 1).end())
+                    .as("no gap, seed %d", seed)
+                    .isEqualTo(start);
             pieces.add(new Piece(start, end));
             stored += end - start;
             maxPieces = Math.max(maxPieces, pieces.size());

@@ -87,12 +87,15 @@ class KelpFileSystemIT {
             in.readFully(4_000_000, part);
             assertThat(part).isEqualTo(Arrays.copyOfRange(content, 4_000_000, 4_300_000));
             List<FileRange> ranges = List.of(
-                    FileRange.createFileRange(8_000_000, 1000), FileRange.createFileRange(5, 70_000),
+                    FileRange.createFileRange(8_000_000, 1000),
+                    FileRange.createFileRange(5, 70_000),
                     FileRange.createFileRange(70_500, 10));
             in.readVectored(ranges, ByteBuffer::allocate);
             for (FileRange range : ranges) {
                 int start = (int) range.getOffset();
-                assertThat(range.getData().get()).isEqualTo(ByteBuffer.wrap(content, start, range.getLength()).slice());
+                assertThat(range.getData().get())
+                        .isEqualTo(ByteBuffer.wrap(content, start, range.getLength())
+                                .slice());
             }
         }
     }
@@ -148,7 +151,8 @@ class KelpFileSystemIT {
         assertThat(winners(commits)).isEqualTo(1);
         assertThat(files.listStatus(new Path("/race"))).hasSize(1 + 8 + 8);
         Path lock = new Path("/race/lock");
-        assertThatThrownBy(() -> context.rename(lock, lock, Options.Rename.OVERWRITE)).isInstanceOf(FileAlreadyExistsException.class);
+        assertThatThrownBy(() -> context.rename(lock, lock, Options.Rename.OVERWRITE))
+                .isInstanceOf(FileAlreadyExistsException.class);
     }
 
     /**
@@ -163,7 +167,8 @@ class KelpFileSystemIT {
         out.hflush();
         assertThat(read(log)).isEqualTo("one ");
 
-        assertThat(files.rename(log.getParent(), new Path("/wals/server-splitting"))).isTrue();
+        assertThat(files.rename(log.getParent(), new Path("/wals/server-splitting")))
+                .isTrue();
         out.writeBytes("two");
         assertThatThrownBy(out::hflush).isInstanceOf(FileNotFoundException.class);
         assertThatThrownBy(out::close).isInstanceOf(IOException.class);
@@ -221,7 +226,9 @@ class KelpFileSystemIT {
         assertThat(status.getPermission()).isEqualTo(new FsPermission("640"));
         assertThat(status.getOwner() + " " + status.getGroup()).isEqualTo("anna readers");
         assertThat(status.getModificationTime()).isEqualTo(1_700_000_000_123L);
-        assertThat(files.getXAttr(path, "user.colour")).asString(StandardCharsets.UTF_8).isEqualTo("green");
+        assertThat(files.getXAttr(path, "user.colour"))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("green");
         assertThat(read(path)).isEqualTo("x");
     }
 

@@ -25,7 +25,8 @@ final class LocalFiler implements AutoCloseable {
         cluster = new ClusterBuilder(runtime::environment)
                 .add(ClusterBuilder.master(directory.resolve("master"), identity()))
                 .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), identity()))
-                .add(ClusterBuilder.filer(directory.resolve("filer"), identity()).withoutLocalVolumes())
+                .add(ClusterBuilder.filer(directory.resolve("filer"), identity())
+                        .withoutLocalVolumes())
                 .start();
         filer = cluster.filer();
     }

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 public record AccountName(String account, String name) {
     /** The name of an account's root user. */
     public static final String ROOT = ":root";
+
     private static final Pattern NUMBER = Pattern.compile("[0-9]{12}|RGW[0-9]{17}");
 
     /** Returns whether a string is a valid account number: 12 digits, or Ceph's format. */
@@ -24,7 +25,9 @@ public record AccountName(String account, String name) {
     public static AccountName of(String stored) {
         int colon = stored.indexOf(':');
         boolean hasAccount = colon > 0 && isNumber(stored.substring(0, colon));
-        return hasAccount ? new AccountName(stored.substring(0, colon), stored.substring(colon + 1)) : new AccountName("", stored);
+        return hasAccount
+                ? new AccountName(stored.substring(0, colon), stored.substring(colon + 1))
+                : new AccountName("", stored);
     }
 
     /** Returns the name of the file that stores the record. */

@@ -26,7 +26,8 @@ final class AttachedPolicies {
     List<Policy> of(dev.kelpfs.wire.iam.Identity user) {
         Set<String> names = new LinkedHashSet<>(user.getPolicyNamesList());
         for (Group group : stored.getGroupsList()) {
-            if (!group.getDisabled() && group.getMembersList().contains(user.getName())) names.addAll(group.getPolicyNamesList());
+            if (!group.getDisabled() && group.getMembersList().contains(user.getName()))
+                names.addAll(group.getPolicyNamesList());
         }
         return named(names);
     }
@@ -38,7 +39,11 @@ final class AttachedPolicies {
 
     Optional<Policy> named(String name) {
         String document = documents.get(name);
-        return document == null ? Optional.empty()
-                : Optional.of(parsed.computeIfAbsent(name, _ -> Policy.storedForIdentity(document, reportedByReader -> { }).named(name)));
+        return document == null
+                ? Optional.empty()
+                : Optional.of(parsed.computeIfAbsent(
+                        name,
+                        _ -> Policy.storedForIdentity(document, reportedByReader -> {})
+                                .named(name)));
     }
 }

@@ -26,7 +26,7 @@ public final class BuiltInPolicies {
     }
 
     private static String allowing(String... actions) {
-        return "{\"Version\":\"2012-10-17\",\"Statement\":[{\"Effect\":\"Allow\",\"Action\":[\"" + String.join("\",\"", actions)
-                + "\"],\"Resource\":\"*\"}]}";
+        return "{\"Version\":\"2012-10-17\",\"Statement\":[{\"Effect\":\"Allow\",\"Action\":[\""
+                + String.join("\",\"", actions) + "\"],\"Resource\":\"*\"}]}";
     }
 }

@@ -26,7 +26,8 @@ public final class CallerKeys {
     private static @Nullable Function<Identity, String> named(String key) {
         return switch (key) {
             case "aws:username" -> Identity::name;
-            case "aws:userid", "aws:principalaccount" -> caller -> caller.account().id();
+            case "aws:userid", "aws:principalaccount" ->
+                caller -> caller.account().id();
             case "aws:principalarn" -> CallerKeys::arn;
             // Ceph's key for whether the request came from a session. Sessions supply their own value.
             case "sts:authentication" -> caller -> "false";

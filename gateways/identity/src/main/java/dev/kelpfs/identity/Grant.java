@@ -27,7 +27,9 @@ record Grant(ActionKind kind, String resource) {
         if (kind != requested && kind != ActionKind.ADMIN) return false;
         if (resource.isEmpty()) return true;
         if (bucket.isEmpty()) return false;
-        return resource.equals(bucket) || (key.isEmpty()
-                ? resource.indexOf('/') < 0 && Wildcards.matches(resource, bucket) : Wildcards.matches(resource, bucket + "/" + key));
+        return resource.equals(bucket)
+                || (key.isEmpty()
+                        ? resource.indexOf('/') < 0 && Wildcards.matches(resource, bucket)
+                        : Wildcards.matches(resource, bucket + "/" + key));
     }
 }

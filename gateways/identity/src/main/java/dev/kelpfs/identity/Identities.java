@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  * <p>Source: docs/protocol/s3.md, Identities.
  */
 public final class Identities {
-    public static final Identities NONE =
-            new Identities(Map.of(), Map.of(), Map.of(), Map.of(), new AttachedPolicies(S3ApiConfiguration.getDefaultInstance()));
+    public static final Identities NONE = new Identities(
+            Map.of(), Map.of(), Map.of(), Map.of(), new AttachedPolicies(S3ApiConfiguration.getDefaultInstance()));
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
     private static final String INACTIVE = "Inactive";
@@ -41,6 +41,7 @@ public final class Identities {
     private final Map<String, Long> perAccount;
     /** The accounts that have their own root user, by account number. */
     private final Map<String, Identity.Account> separate;
+
     private final Map<String, Role> roles;
     private final AttachedPolicies policies;
 
@@ -48,7 +49,10 @@ public final class Identities {
     public record KeyHolder(AccessKey key, Identity identity) {}
 
     private Identities(
-            Map<String, KeyHolder> byKey, Map<String, Identity> byName, Map<String, Identity.Account> separate, Map<String, Role> roles,
+            Map<String, KeyHolder> byKey,
+            Map<String, Identity> byName,
+            Map<String, Identity.Account> separate,
+            Map<String, Role> roles,
             AttachedPolicies policies) {
         this.separate = Map.copyOf(separate);
         this.roles = Map.copyOf(roles);
@@ -75,7 +79,8 @@ public final class Identities {
         }
         file.getPoliciesList().forEach(policy -> Policy.ofIdentity(policy.getContent()));
         if (file.getServiceAccountsList().stream().anyMatch(account -> account.getExpiration() != 0)) {
-            throw new IllegalArgumentException("service accounts with an expiration must be stored in the filer;" + " use s3.serviceaccount.create in weed shell");
+            throw new IllegalArgumentException("service accounts with an expiration must be stored in the filer;"
+                    + " use s3.serviceaccount.create in weed shell");
         }
         return of(StoredIam.of(file.build()), environment, Instant.EPOCH, problem -> {
             throw new IllegalArgumentException(problem);
@@ -105,19 +110,28 @@ public final class Identities {
             boolean isOrphan = !name.account().isEmpty() && !separate.containsKey(name.account());
             if (each.getDisabled() || each.getName().isEmpty() || isOrphan) continue;
             boolean isDefaultAccount = name.account().isEmpty();
-            String number = isDefaultAccount ? IamRecords.account(each, each.getName(), false).id() : "";
+            String number = isDefaultAccount
+                    ? IamRecords.account(each, each.getName(), false).id()
+                    : "";
             // Otherwise a caller allowed to create users with arbitrary names could create members of any account.
             if (separate.containsKey(number)) {
-                problems.accept("user " + each.getName() + " is disabled because it uses the number of separate account " + number + "; give it a different name or account");
+                problems.accept(
+                        "user " + each.getName() + " is disabled because it uses the number of separate account "
+                                + number + "; give it a different name or account");
                 continue;
             }
             List<Policy> attached = new ArrayList<>(policies.of(each));
             if (name.isRoot()) attached.addAll(policies.named(List.of(BuiltInPolicies.PREFIX + "AdministratorAccess")));
             // Actions apply to the buckets of all accounts, whereas policies do not.
-            Identity identity = Identity.of(each.getName(),
-                    isDefaultAccount ? IamRecords.account(each, each.getName(), false) : requireNonNull(separate.get(name.account())),
-                    isDefaultAccount ? each.getActionsList() : List.of()).with(attached);
-            identity = identity.as(IamRecords.principal(each, identity.account(), all.userDetails().get(each.getName())));
+            Identity identity = Identity.of(
+                            each.getName(),
+                            isDefaultAccount
+                                    ? IamRecords.account(each, each.getName(), false)
+                                    : requireNonNull(separate.get(name.account())),
+                            isDefaultAccount ? each.getActionsList() : List.of())
+                    .with(attached);
+            identity = identity.as(IamRecords.principal(
+                    each, identity.account(), all.userDetails().get(each.getName())));
             byName.put(identity.name(), identity);
             for (AccessKey key : keys(each.getCredentialsList(), environment)) add(byKey, key, identity, problems);
         }
@@ -143,7 +157,8 @@ public final class Identities {
     private static void add(Map<String, KeyHolder> byKey, AccessKey key, Identity identity, Consumer<String> problems) {
         KeyHolder other = byKey.putIfAbsent(key.id(), new KeyHolder(key, identity));
         if (other == null) return;
-        problems.accept("access key " + key.id() + " belongs to both " + other.identity.name() + " and " + identity.name() + "; give one of them a different key");
+        problems.accept("access key " + key.id() + " belongs to both " + other.identity.name() + " and "
+                + identity.name() + "; give one of them a different key");
     }
 
     private static List<AccessKey> keys(List<Credential> credentials, UnaryOperator<String> environment) {
@@ -151,14 +166,17 @@ public final class Identities {
         for (Credential each : credentials) {
             String id = substitute(each.getAccessKey(), environment);
             String secret = substitute(each.getSecretKey(), environment);
-            if (!id.isEmpty() && !secret.isEmpty() && !each.getStatus().equals(INACTIVE)) keys.add(new AccessKey(id, secret));
+            if (!id.isEmpty() && !secret.isEmpty() && !each.getStatus().equals(INACTIVE))
+                keys.add(new AccessKey(id, secret));
         }
         return keys;
     }
 
     /** Substitutes variables, returning an empty string if any is unset. */
     private static String substitute(String text, UnaryOperator<String> environment) {
-        boolean complete = VARIABLE.matcher(text).results().noneMatch(found -> environment.apply(found.group(1)).isEmpty());
+        boolean complete = VARIABLE.matcher(text)
+                .results()
+                .noneMatch(found -> environment.apply(found.group(1)).isEmpty());
         if (!complete) return "";
         return VARIABLE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(environment.apply(found.group(1))));
     }
@@ -166,7 +184,11 @@ public final class Identities {
     /** Returns a copy with an additional identity, which replaces any with the same key or name. */
     public Identities with(AccessKey key, Identity identity) {
         return with(new Identities(
-                Map.of(key.id(), new KeyHolder(key, identity)), Map.of(identity.name(), identity), Map.of(), Map.of(), policies));
+                Map.of(key.id(), new KeyHolder(key, identity)),
+                Map.of(identity.name(), identity),
+                Map.of(),
+                Map.of(),
+                policies));
     }
 
     /** Returns a copy with additional identities, which replace any with the same key or name. */
@@ -186,7 +208,9 @@ public final class Identities {
 
     /** Returns an administrator's access key, or empty if no administrator has one. */
     public Optional<AccessKey> administrator() {
-        return byKey.values().stream().filter(holder -> holder.identity.isAdministrator()).map(KeyHolder::key)
+        return byKey.values().stream()
+                .filter(holder -> holder.identity.isAdministrator())
+                .map(KeyHolder::key)
                 .min(Comparator.comparing(AccessKey::id));
     }
 
@@ -201,7 +225,8 @@ public final class Identities {
 
     /** Returns the role with the given ARN. */
     public Optional<Role> roleOf(String arn) {
-        return role(storedName(arn)).filter(role -> arn.equals(role.arn()) || arn.equals(role.arn().replace(role.accountNumber(), "")));
+        return role(storedName(arn))
+                .filter(role -> arn.equals(role.arn()) || arn.equals(role.arn().replace(role.accountNumber(), "")));
     }
 
     /** Returns the user with the given ARN. */
@@ -212,7 +237,9 @@ public final class Identities {
     private String storedName(String arn) {
         String[] parts = arn.split(":", 6);
         String account = parts.length == 6 && separate.containsKey(parts[4]) ? parts[4] : "";
-        return new AccountName(account, arn.endsWith(":root") ? AccountName.ROOT : arn.substring(arn.lastIndexOf('/') + 1)).stored();
+        return new AccountName(
+                        account, arn.endsWith(":root") ? AccountName.ROOT : arn.substring(arn.lastIndexOf('/') + 1))
+                .stored();
     }
 
     /** Returns whether the account with this number exists and has its own root user. */
@@ -254,15 +281,23 @@ public final class Identities {
     public List<String> principals(Identity caller, boolean isAnonymous) {
         if (isAnonymous) return List.of("*");
         if (!caller.principal().isUser()) {
-            return Stream.concat(caller.principal().ownNames().stream(), caller.principal().roleNames().stream()).toList();
+            return Stream.concat(caller.principal().ownNames().stream(), caller.principal().roleNames().stream())
+                    .toList();
         }
         String account = caller.account().id();
         if (caller.account().isSeparate()) {
-            return Stream.concat(caller.principal().ownNames().stream(), Stream.of("arn:aws:iam::" + account + ":root", account)).toList();
+            return Stream.concat(
+                            caller.principal().ownNames().stream(),
+                            Stream.of("arn:aws:iam::" + account + ":root", account))
+                    .toList();
         }
         List<String> names = new ArrayList<>(List.of(
-                CallerKeys.arn(caller), "arn:aws:iam:::user/" + caller.name(), "arn:aws:iam::" + Principal.DEFAULT_ACCOUNT + ":root",
-                Principal.DEFAULT_ACCOUNT, account, "arn:aws:iam::" + account + ":root",
+                CallerKeys.arn(caller),
+                "arn:aws:iam:::user/" + caller.name(),
+                "arn:aws:iam::" + Principal.DEFAULT_ACCOUNT + ":root",
+                Principal.DEFAULT_ACCOUNT,
+                account,
+                "arn:aws:iam::" + account + ":root",
                 "arn:aws:iam::" + account + ":user/" + caller.name()));
         if (!hasName(account)) names.add("arn:aws:iam:::user/" + account);
         return names;
@@ -284,16 +319,22 @@ public final class Identities {
      */
     public boolean isWholeAccount(Identity identity) {
         if (identity.isRestricted() || !byName.containsKey(identity.name())) return false;
-        return identity.account().isSeparate() ? identity.principal().isRoot() : perAccount.getOrDefault(identity.account().id(), 0L) == 1;
+        return identity.account().isSeparate()
+                ? identity.principal().isRoot()
+                : perAccount.getOrDefault(identity.account().id(), 0L) == 1;
     }
 
     public Optional<Identity.Account> accountOfEmail(String email) {
-        return accounts().filter(account -> !email.isEmpty() && account.email().equalsIgnoreCase(email)).findFirst();
+        return accounts()
+                .filter(account -> !email.isEmpty() && account.email().equalsIgnoreCase(email))
+                .findFirst();
     }
 
     private Stream<Identity.Account> accounts() {
-        return Stream.concat(separate.values().stream(),
-                Stream.concat(byName.values().stream(), byKey.values().stream().map(KeyHolder::identity)).map(Identity::account));
+        return Stream.concat(
+                separate.values().stream(),
+                Stream.concat(byName.values().stream(), byKey.values().stream().map(KeyHolder::identity))
+                        .map(Identity::account));
     }
 
     public boolean isEmpty() {

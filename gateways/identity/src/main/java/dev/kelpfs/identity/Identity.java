@@ -23,7 +23,12 @@ import java.util.stream.Stream;
  * @param maxGrants the upper bound on its permissions, even if its policies allow more: a service account's actions
  */
 public record Identity(
-        String name, Account account, List<Grant> grants, PolicySet policies, boolean isRestricted, Principal principal,
+        String name,
+        Account account,
+        List<Grant> grants,
+        PolicySet policies,
+        boolean isRestricted,
+        Principal principal,
         List<Grant> maxGrants) {
     /** Name of the identity used for unsigned requests, if configured. */
     static final String ANONYMOUS = "anonymous";
@@ -58,8 +63,14 @@ public record Identity(
      * @param actions in configuration file syntax; unknown actions grant nothing
      */
     public static Identity of(String name, Account account, Collection<String> actions) {
-        return new Identity(name, account, actions.stream().flatMap(action -> Grant.parse(action).stream()).toList(), PolicySet.NONE, false,
-                Principal.ofUser(name, account), ALL_GRANTS);
+        return new Identity(
+                name,
+                account,
+                actions.stream().flatMap(action -> Grant.parse(action).stream()).toList(),
+                PolicySet.NONE,
+                false,
+                Principal.ofUser(name, account),
+                ALL_GRANTS);
     }
 
     /**
@@ -68,9 +79,17 @@ public record Identity(
      */
     Identity restrictedTo(Collection<String> actions) {
         List<Grant> named = of(name, account, actions).grants;
-        List<Grant> kept = named.stream().filter(grant -> isAdministrator() || grants.contains(grant)).toList();
+        List<Grant> kept = named.stream()
+                .filter(grant -> isAdministrator() || grants.contains(grant))
+                .toList();
         return new Identity(
-                name, account, kept, new PolicySet(policies.all().stream().map(Policy::onlyDenials).toList()), true, principal, named);
+                name,
+                account,
+                kept,
+                new PolicySet(policies.all().stream().map(Policy::onlyDenials).toList()),
+                true,
+                principal,
+                named);
     }
 
     /** Returns this identity with the given policies. */
@@ -80,7 +99,8 @@ public record Identity(
 
     /** Returns this identity with a different principal, such as that of a session. */
     public Identity as(Principal other) {
-        return new Identity(name, account, grants, policies, isRestricted || !other.limits().isEmpty(), other, maxGrants);
+        return new Identity(
+                name, account, grants, policies, isRestricted || !other.limits().isEmpty(), other, maxGrants);
     }
 
     /**
@@ -89,7 +109,8 @@ public record Identity(
      * @param principal the session's principal
      */
     public static Identity ofRole(Role role, Principal principal) {
-        return new Identity(role.name(), role.account(), List.of(), new PolicySet(role.policies()), true, principal, ALL_GRANTS);
+        return new Identity(
+                role.name(), role.account(), List.of(), new PolicySet(role.policies()), true, principal, ALL_GRANTS);
     }
 
     /**
@@ -108,7 +129,8 @@ public record Identity(
      * no statement applies.
      */
     public Optional<Reason> explain(PolicyRequest request) {
-        Stream<Reason> denials = principal.limits().all().stream().flatMap(limit -> limit.explain(request).stream())
+        Stream<Reason> denials = principal.limits().all().stream()
+                .flatMap(limit -> limit.explain(request).stream())
                 .filter(reason -> reason.decision() == Decision.DENY);
         return Stream.concat(denials, policies.all().stream().flatMap(policy -> policy.explain(request).stream()))
                 .min(Comparator.comparing(reason -> reason.decision() != Decision.DENY));

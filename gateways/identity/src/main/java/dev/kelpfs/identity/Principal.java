@@ -17,7 +17,8 @@ import java.util.Map;
  * @param keys the caller's condition keys, by lower-case name; an empty list means that the key has no value
  * @param limits the session policies; if there are any, one of them must allow the request
  */
-public record Principal(String arn, String id, List<String> roleNames, Map<String, List<String>> keys, PolicySet limits) {
+public record Principal(
+        String arn, String id, List<String> roleNames, Map<String, List<String>> keys, PolicySet limits) {
     /** The account of all identities that have no other account. */
     public static final String DEFAULT_ACCOUNT = "000000000000";
 

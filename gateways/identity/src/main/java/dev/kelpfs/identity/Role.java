@@ -19,8 +19,15 @@ import java.util.Optional;
  *     the same id
  */
 public record Role(
-        String name, String arn, String id, Identity.Account account, List<Policy> policies, Policy trust, int maxSessionSeconds,
-        Map<String, String> tags, Map<String, String> trustedIds) {
+        String name,
+        String arn,
+        String id,
+        Identity.Account account,
+        List<Policy> policies,
+        Policy trust,
+        int maxSessionSeconds,
+        Map<String, String> tags,
+        Map<String, String> trustedIds) {
     private static final String RESOURCE_TAG = "iam:resourcetag/";
 
     public Role {
@@ -36,8 +43,10 @@ public record Role(
      */
     public Optional<String> tagValue(String key) {
         if (!key.startsWith(RESOURCE_TAG)) return Optional.empty();
-        return tags.entrySet().stream().filter(tag -> tag.getKey().equalsIgnoreCase(key.substring(RESOURCE_TAG.length())))
-                .map(Map.Entry::getValue).findFirst();
+        return tags.entrySet().stream()
+                .filter(tag -> tag.getKey().equalsIgnoreCase(key.substring(RESOURCE_TAG.length())))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     /** Returns the role's name within its account. */

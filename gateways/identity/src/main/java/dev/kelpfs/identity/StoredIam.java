@@ -14,7 +14,10 @@ import java.util.Map;
  * @param roleDetails details by role name
  */
 public record StoredIam(
-        S3ApiConfiguration users, List<IamRole> roles, Map<String, IamDetails> userDetails, Map<String, IamDetails> roleDetails) {
+        S3ApiConfiguration users,
+        List<IamRole> roles,
+        Map<String, IamDetails> userDetails,
+        Map<String, IamDetails> roleDetails) {
     public StoredIam {
         roles = List.copyOf(roles);
         userDetails = Map.copyOf(userDetails);

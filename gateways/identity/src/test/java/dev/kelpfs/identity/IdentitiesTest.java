@@ -24,20 +24,30 @@ class IdentitiesTest {
         Identities all = Identities.parse(USERS, name -> "");
         assertThat(all.isWholeAccount(holder(all, "DORA"))).isTrue();
         assertThat(all.isWholeAccount(holder(all, "EMIL"))).isTrue();
-        assertThat(all.isWholeAccount(holder(all, "READER"))).as("a read-only service account").isFalse();
+        assertThat(all.isWholeAccount(holder(all, "READER")))
+                .as("a read-only service account")
+                .isFalse();
 
         Identities reloaded = Identities.parse(USERS, name -> "");
-        assertThat(reloaded.isWholeAccount(holder(all, "DORA"))).as("an identity from a request that started before the reload").isTrue();
+        assertThat(reloaded.isWholeAccount(holder(all, "DORA")))
+                .as("an identity from a request that started before the reload")
+                .isTrue();
     }
 
     @Test
     void accountIdIsUserAliasUnlessNameIsTaken() {
         Identity anna = Identity.of("anna", new Identity.Account("7", "Anna"), List.of());
         assertThat(Identities.NONE.principals(anna, false))
-                .contains("arn:aws:iam::000000000000:user/anna", "arn:aws:iam::7:user/anna", "arn:aws:iam::7:root",
-                        "7", "arn:aws:iam:::user/7");
+                .contains(
+                        "arn:aws:iam::000000000000:user/anna",
+                        "arn:aws:iam::7:user/anna",
+                        "arn:aws:iam::7:root",
+                        "7",
+                        "arn:aws:iam:::user/7");
         Identities hasSeven = Identities.parse("{\"identities\": [{\"name\": \"7\"}]}", name -> "");
-        assertThat(hasSeven.principals(anna, false)).contains("arn:aws:iam::7:root").doesNotContain("arn:aws:iam:::user/7");
+        assertThat(hasSeven.principals(anna, false))
+                .contains("arn:aws:iam::7:root")
+                .doesNotContain("arn:aws:iam:::user/7");
         assertThat(Identities.NONE.principals(anna, true)).containsExactly("*");
     }
 }

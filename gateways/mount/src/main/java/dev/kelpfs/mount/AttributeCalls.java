@@ -68,7 +68,9 @@ final class AttributeCalls {
         Entry entry = entry(node);
         FileAttributes fetched = mount.attributes().of(entry);
         if (fetched.isDirectory()) fetched = times.apply(node, fetched);
-        return open.isPresent() ? open.get().refresh(entry, fetched, mark) : mount.freshness().accept(node, fetched, mark);
+        return open.isPresent()
+                ? open.get().refresh(entry, fetched, mark)
+                : mount.freshness().accept(node, fetched, mark);
     }
 
     /** Fetches the node's entry from the filer. */
@@ -76,9 +78,14 @@ final class AttributeCalls {
         MustWaitException.check();
         mount.renames().readLock().lock();
         try {
-            String path = mount.nodes().path(node).orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
-            Entry entry = mount.remote().find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
-            boolean isSame = node == mount.nodes().root() || mount.attributes().of(entry).inode() == node.attributes().inode();
+            String path = mount.nodes()
+                    .path(node)
+                    .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
+            Entry entry = mount.remote()
+                    .find(path)
+                    .orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
+            boolean isSame = node == mount.nodes().root()
+                    || mount.attributes().of(entry).inode() == node.attributes().inode();
             if (!isSame) throw new ErrnoException(Errno.ESTALE, path + " was replaced by another client");
             return entry;
         } finally {
@@ -95,12 +102,16 @@ final class AttributeCalls {
             if (open.isPresent()) open.get().resize(requested.size().getAsLong(), requested.losesPrivileges());
             else valid = resize(node, requested);
         }
-        boolean hasOthers = requested.mode().isPresent() || requested.uid().isPresent() || requested.gid().isPresent()
-                || requested.accessedNs().isPresent() || requested.modifiedNs().isPresent();
+        boolean hasOthers = requested.mode().isPresent()
+                || requested.uid().isPresent()
+                || requested.gid().isPresent()
+                || requested.accessedNs().isPresent()
+                || requested.modifiedNs().isPresent();
         if (hasOthers || requested.size().isEmpty()) {
             int mode = node.attributes().mode();
             boolean isUnlinked = mount.nodes().path(node).isEmpty();
-            if (open.isPresent() && (isUnlinked || open.get().hasChanges())) open.get().change(change -> put(requested, mode, change));
+            if (open.isPresent() && (isUnlinked || open.get().hasChanges()))
+                open.get().change(change -> put(requested, mode, change));
             else valid = Math.min(valid, modify(node, change -> put(requested, mode, change)));
         }
         if (open.isPresent()) files.onChangedByPath(node, open.get());
@@ -112,7 +123,9 @@ final class AttributeCalls {
         long now = mount.now();
         long valid = modify(node, change -> {
             change.setCutTo(size).setLeastSize(size).setModifiedNs(now).setChangedNs(now);
-            if (requested.losesPrivileges()) change.setFileMode(FileModes.toEntry(FileModes.withoutPrivileges(node.attributes().mode())));
+            if (requested.losesPrivileges())
+                change.setFileMode(FileModes.toEntry(
+                        FileModes.withoutPrivileges(node.attributes().mode())));
         });
         node.setContentStamp(0);
         return valid;
@@ -120,13 +133,18 @@ final class AttributeCalls {
 
     private void put(SetAttributes requested, int mode, EntryModification.Builder change) {
         int next = mode;
-        if (requested.mode().isPresent()) next = (mode & FileModes.TYPE) | requested.mode().getAsInt();
+        if (requested.mode().isPresent())
+            next = (mode & FileModes.TYPE) | requested.mode().getAsInt();
         boolean changesOwner = requested.uid().isPresent() || requested.gid().isPresent();
         boolean isDirectory = (mode & FileModes.TYPE) == FileModes.DIRECTORY;
         if (changesOwner && !isDirectory && requested.mode().isEmpty()) next = FileModes.withoutPrivileges(next);
         if (next != mode) change.setFileMode(FileModes.toEntry(next));
-        requested.uid().ifPresent(uid -> change.setUid(mount.attributes().users().toFiler(uid)));
-        requested.gid().ifPresent(gid -> change.setGid(mount.attributes().groups().toFiler(gid)));
+        requested
+                .uid()
+                .ifPresent(uid -> change.setUid(mount.attributes().users().toFiler(uid)));
+        requested
+                .gid()
+                .ifPresent(gid -> change.setGid(mount.attributes().groups().toFiler(gid)));
         requested.accessedNs().ifPresent(change::setAccessedNs);
         requested.modifiedNs().ifPresent(change::setModifiedNs);
         change.setChangedNs(mount.now());
@@ -149,7 +167,9 @@ final class AttributeCalls {
         Entry changed;
         mount.renames().readLock().lock();
         try {
-            String path = mount.nodes().path(node).orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
+            String path = mount.nodes()
+                    .path(node)
+                    .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
             EntryModification.Builder change = EntryModification.newBuilder().setPath(path);
             if (node != mount.nodes().root()) change.setInode(node.attributes().inode());
             filled.put(change);
@@ -164,7 +184,9 @@ final class AttributeCalls {
         long valid = mount.freshness().acceptChange(node, seen.isDirectory() ? times.apply(node, seen) : seen, mark);
         // Later opens see the change, but a concurrent open may have read the entry before it.
         Optional<OpenInode> opened = files.find(node);
-        return opened.isPresent() ? opened.get().refresh(changed, seen, mount.freshness().mark()) : valid;
+        return opened.isPresent()
+                ? opened.get().refresh(changed, seen, mount.freshness().mark())
+                : valid;
     }
 
     void syncDirectory(FuseRequest request) throws IOException {
@@ -199,7 +221,8 @@ final class AttributeCalls {
         if (!node.attributes().isPlain()) {
             for (String key : entry(node).getExtendedMap().keySet()) {
                 if (!key.startsWith(AttributeMapping.EXTENDED)) continue;
-                names.writeBytes(key.substring(AttributeMapping.EXTENDED.length()).getBytes(UTF_8));
+                names.writeBytes(
+                        key.substring(AttributeMapping.EXTENDED.length()).getBytes(UTF_8));
                 names.write(0);
             }
         }
@@ -230,7 +253,8 @@ final class AttributeCalls {
         requireSupported(name);
         Inode node = mount.nodes().get(request.node());
         String key = AttributeMapping.EXTENDED + name;
-        if (node.attributes().isPlain() || !entry(node).containsExtended(key)) throw new ErrnoException(Errno.ENODATA, name);
+        if (node.attributes().isPlain() || !entry(node).containsExtended(key))
+            throw new ErrnoException(Errno.ENODATA, name);
         changeExtended(node, change -> change.addRemovedExtended(key));
     }
 
@@ -250,7 +274,11 @@ final class AttributeCalls {
         StatisticsResponse now = statistics;
         long total = now.getTotalSize() / BLOCK_BYTES;
         long free = Math.max(0, now.getTotalSize() - now.getUsedSize()) / BLOCK_BYTES;
-        response.putLong(total).putLong(free).putLong(free).putLong(MAX_INODES).putLong(MAX_INODES - now.getFileCount());
+        response.putLong(total)
+                .putLong(free)
+                .putLong(free)
+                .putLong(MAX_INODES)
+                .putLong(MAX_INODES - now.getFileCount());
         response.putInt(BLOCK_BYTES).putInt(MAX_NAME_BYTES).putInt(BLOCK_BYTES);
         for (int i = 0; i < 7; i++) response.putInt(0);
     }

@@ -6,8 +6,6 @@ import dev.kelpfs.mount.data.Freshness;
 import dev.kelpfs.mount.data.MountContext;
 import dev.kelpfs.mount.data.OpenInode;
 import dev.kelpfs.mount.data.OpenInodes;
-import dev.kelpfs.mount.kernel.Errno;
-import dev.kelpfs.mount.kernel.ErrnoException;
 import dev.kelpfs.mount.kernel.FileAttributes;
 import dev.kelpfs.mount.kernel.FuseRequest;
 import dev.kelpfs.mount.kernel.FuseResponse;
@@ -32,6 +30,7 @@ final class DirectoryCalls {
     private final DirectoryTimes times;
     /** Matches paths to omit from listings. */
     private final Predicate<String> hidden;
+
     private final AtomicLong lastHandle;
     private final Map<Long, Listing> listings = new ConcurrentHashMap<>();
 
@@ -52,7 +51,9 @@ final class DirectoryCalls {
         long epoch = mount.freshness().epoch();
         boolean keepsCache = directory.contentStamp() == epoch;
         directory.setContentStamp(epoch);
-        int cached = epoch == 0 ? 0 : keepsCache ? OpenFlags.CACHE_DIRECTORY | OpenFlags.KEEP_CACHE : OpenFlags.CACHE_DIRECTORY;
+        int cached = epoch == 0
+                ? 0
+                : keepsCache ? OpenFlags.CACHE_DIRECTORY | OpenFlags.KEEP_CACHE : OpenFlags.CACHE_DIRECTORY;
         response.putOpened(handle, cached);
     }
 
@@ -74,7 +75,8 @@ final class DirectoryCalls {
                 for (; ; offset++) {
                     if (offset < 2) {
                         byte[] name = offset == 0 ? SELF : PARENT;
-                        if (!response.putName(name, offset + 1, directory.attributes(), bufferSize, withAttributes, 0, 0, 0)) return;
+                        if (!response.putName(
+                                name, offset + 1, directory.attributes(), bufferSize, withAttributes, 0, 0, 0)) return;
                         continue;
                     }
                     Optional<Entry> entry;
@@ -87,8 +89,12 @@ final class DirectoryCalls {
                         throw failed;
                     }
                     if (entry.isEmpty()) return;
-                    if (hidden.test(path.equals("/") ? "/" + entry.get().getName() : path + "/" + entry.get().getName())) continue;
-                    if (!put(directory, entry.get(), offset + 1, bufferSize, withAttributes, listing.mark(), response)) return;
+                    if (hidden.test(
+                            path.equals("/")
+                                    ? "/" + entry.get().getName()
+                                    : path + "/" + entry.get().getName())) continue;
+                    if (!put(directory, entry.get(), offset + 1, bufferSize, withAttributes, listing.mark(), response))
+                        return;
                 }
             }
         } finally {
@@ -97,7 +103,13 @@ final class DirectoryCalls {
     }
 
     private boolean put(
-            Inode directory, Entry entry, long next, int bufferSize, boolean withAttributes, Freshness.Mark mark, FuseResponse response)
+            Inode directory,
+            Entry entry,
+            long next,
+            int bufferSize,
+            boolean withAttributes,
+            Freshness.Mark mark,
+            FuseResponse response)
             throws IOException {
         byte[] name = entry.getNameBytes().toByteArray();
         FileAttributes seen = mount.attributes().of(entry);
@@ -116,13 +128,22 @@ final class DirectoryCalls {
         Inode node = mount.nodes().lookup(directory, new String(name, UTF_8), now);
         // Local attributes did not come from the filer, so they must not be cached.
         long valid = now == seen || seen.isDirectory() ? mount.freshness().accept(node, now, mark) : 0;
-        return response.putName(name, next, node.attributes(), bufferSize, true, node.id(), mount.freshness().validNanos(mark), valid);
+        return response.putName(
+                name,
+                next,
+                node.attributes(),
+                bufferSize,
+                true,
+                node.id(),
+                mount.freshness().validNanos(mark),
+                valid);
     }
 
     private FileAttributes current(Inode node, FileAttributes seen, Freshness.Mark mark) {
         if (seen.isDirectory()) return times.apply(node, seen);
         Optional<OpenInode> open = files.find(node);
-        boolean isStale = (open.isPresent() && open.get().hasChanges()) || mount.freshness().isChangedSince(node, mark);
+        boolean isStale = (open.isPresent() && open.get().hasChanges())
+                || mount.freshness().isChangedSince(node, mark);
         return isStale ? node.attributes() : seen;
     }
 }

@@ -19,6 +19,7 @@ final class DirectoryTimes {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryTimes.class);
 
     private final MountContext mount;
+
     @GuardedBy("itself")
     private final Map<Inode, Long> changed = new HashMap<>();
 
@@ -66,8 +67,12 @@ final class DirectoryTimes {
         try {
             String path = mount.nodes().path(directory).orElse("/");
             if (path.equals("/")) return;
-            mount.remote().modify(EntryModification.newBuilder().setPath(path).setInode(directory.attributes().inode())
-                    .setModifiedNs(time).setChangedNs(time));
+            mount.remote()
+                    .modify(EntryModification.newBuilder()
+                            .setPath(path)
+                            .setInode(directory.attributes().inode())
+                            .setModifiedNs(time)
+                            .setChangedNs(time));
             mount.freshness().recordLocalChange(directory);
         } catch (IOException failed) {
             LOG.debug("failed to update a directory's timestamp: {}", failed.getMessage());

@@ -74,7 +74,8 @@ final class FileCalls {
         if ((flags & OpenFlags.TRUNCATE) != 0) MustWaitException.check();
         Freshness.Mark mark = mount.freshness().mark();
         Optional<OpenInode> known = files.find(node);
-        boolean isLocalOnly = known.isPresent() && (known.get().hasChanges() || mount.nodes().path(node).isEmpty());
+        boolean isLocalOnly = known.isPresent()
+                && (known.get().hasChanges() || mount.nodes().path(node).isEmpty());
         Optional<OpenInode> reopened = isLocalOnly ? files.reopen(node, known.get()) : Optional.empty();
         if (reopened.isPresent()) response.putOpened(0, OpenFlags.KEEP_CACHE);
         OpenInode file = reopened.isPresent() ? reopened.get() : openStored(node, flags, mark, response);
@@ -86,7 +87,8 @@ final class FileCalls {
      *
      * @param before a mark taken before that was determined
      */
-    private OpenInode openStored(Inode node, int flags, Freshness.Mark before, FuseResponse response) throws IOException {
+    private OpenInode openStored(Inode node, int flags, Freshness.Mark before, FuseResponse response)
+            throws IOException {
         Freshness.Mark mark = before;
         Entry entry = current(node, flags);
         OpenInode file = files.open(node, entry);
@@ -113,13 +115,18 @@ final class FileCalls {
         MustWaitException.check();
         mount.renames().readLock().lock();
         try {
-            String path = mount.nodes().path(node).orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
-            Entry entry = mount.remote().find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
+            String path = mount.nodes()
+                    .path(node)
+                    .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
+            Entry entry = mount.remote()
+                    .find(path)
+                    .orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
             if (mount.attributes().of(entry).inode() != node.attributes().inode()) {
                 throw new ErrnoException(Errno.ESTALE, path + " was replaced by another client");
             }
             if (EntryContent.isEncryptedByGateway(entry)) {
-                throw new ErrnoException(Errno.EACCES, path + " was encrypted by an S3 gateway and can only be read through S3");
+                throw new ErrnoException(
+                        Errno.EACCES, path + " was encrypted by an S3 gateway and can only be read through S3");
             }
             return (flags & OpenFlags.TRUNCATE) != 0 ? entry : mount.remote().withContent(path, entry);
         } finally {
@@ -128,7 +135,8 @@ final class FileCalls {
     }
 
     private OpenInode file(FuseRequest request) throws ErrnoException {
-        return files.find(mount.nodes().get(request.node())).orElseThrow(() -> new ErrnoException(Errno.EIO, "the file is not open"));
+        return files.find(mount.nodes().get(request.node()))
+                .orElseThrow(() -> new ErrnoException(Errno.EIO, "the file is not open"));
     }
 
     void read(FuseRequest request, FuseResponse response) throws IOException {

@@ -58,10 +58,16 @@ final class FileLockCalls {
 
     private PosixLockRange range(FuseRequest request) {
         long end = request.longAt(24);
-        return PosixLockRange.newBuilder().setSid(session).setOwner(request.longAt(8)).setPid(request.intAt(36))
-                .setStart(request.longAt(16)).setEnd(end == KERNEL_MAX_OFFSET ? FILER_MAX_OFFSET : end)
+        return PosixLockRange.newBuilder()
+                .setSid(session)
+                .setOwner(request.longAt(8))
+                .setPid(request.intAt(36))
+                .setStart(request.longAt(16))
+                .setEnd(end == KERNEL_MAX_OFFSET ? FILER_MAX_OFFSET : end)
                 // The kernel's lock types 0, 1 and 2 map to the filer's 1, 2 and 3.
-                .setType(request.intAt(32) + 1).setIsFlock((request.intAt(40) & IS_FLOCK) != 0).build();
+                .setType(request.intAt(32) + 1)
+                .setIsFlock((request.intAt(40) & IS_FLOCK) != 0)
+                .build();
     }
 
     private String key(Inode node) throws ErrnoException {
@@ -70,17 +76,28 @@ final class FileLockCalls {
     }
 
     private PosixLockResponse send(PosixLockOp operation, String key, PosixLockRange range) throws IOException {
-        return mount.remote().lock(PosixLockRequest.newBuilder().setOp(operation).setKey(key).setLock(range).build());
+        return mount.remote()
+                .lock(PosixLockRequest.newBuilder()
+                        .setOp(operation)
+                        .setKey(key)
+                        .setLock(range)
+                        .build());
     }
 
     void find(FuseRequest request, FuseResponse response) throws IOException {
         PosixLockRange requested = range(request);
         PosixLockResponse result = send(PosixLockOp.GET_LK, key(mount.nodes().get(request.node())), requested);
         PosixLockRange found = result.getConflict();
-        if (!result.getHasConflict()) response.putLong(request.longAt(16)).putLong(request.longAt(24)).putInt(UNLOCKED).putInt(0);
+        if (!result.getHasConflict())
+            response.putLong(request.longAt(16))
+                    .putLong(request.longAt(24))
+                    .putInt(UNLOCKED)
+                    .putInt(0);
         else {
-            response.putLong(found.getStart()).putLong(found.getEnd() == FILER_MAX_OFFSET ? KERNEL_MAX_OFFSET : found.getEnd())
-                    .putInt(found.getType() - 1).putInt(found.getSid() == session ? found.getPid() : 0);
+            response.putLong(found.getStart())
+                    .putLong(found.getEnd() == FILER_MAX_OFFSET ? KERNEL_MAX_OFFSET : found.getEnd())
+                    .putInt(found.getType() - 1)
+                    .putInt(found.getSid() == session ? found.getPid() : 0);
         }
     }
 
@@ -115,7 +132,8 @@ final class FileLockCalls {
             if (result.getGranted()) return;
             // Neither granted nor conflicting means that the filer just started and is waiting for locks to be
             // reclaimed.
-            if (result.getHasConflict() && !waits) throw new ErrnoException(Errno.EAGAIN, "the lock is held by another owner");
+            if (result.getHasConflict() && !waits)
+                throw new ErrnoException(Errno.EAGAIN, "the lock is held by another owner");
             mount.ticker().sleep(Duration.ofMillis(backoff));
         }
     }
@@ -130,7 +148,9 @@ final class FileLockCalls {
         if (open.isEmpty() || path.isEmpty() || open.get().hasChanges()) return;
         Freshness.Mark mark = mount.freshness().mark();
         Optional<Entry> entry = mount.remote().find(path.get());
-        if (entry.isEmpty() || mount.attributes().of(entry.get()).inode() != node.attributes().inode()) return;
+        if (entry.isEmpty()
+                || mount.attributes().of(entry.get()).inode()
+                        != node.attributes().inode()) return;
         long stamp = ContentStamp.of(entry.get());
         if (stamp == node.contentStamp()) return;
         open.get().refresh(entry.get(), mount.attributes().of(entry.get()), mark);
@@ -157,7 +177,12 @@ final class FileLockCalls {
     void release(Inode node, long owner, boolean isFlock) throws IOException {
         if (!held.has(node.id(), owner, isFlock)) return;
         PosixLockRange all = PosixLockRange.newBuilder()
-                .setSid(session).setOwner(owner).setIsFlock(isFlock).setStart(0).setEnd(FILER_MAX_OFFSET).build();
+                .setSid(session)
+                .setOwner(owner)
+                .setIsFlock(isFlock)
+                .setStart(0)
+                .setEnd(FILER_MAX_OFFSET)
+                .build();
         send(isFlock ? PosixLockOp.RELEASE_FLOCK_OWNER : PosixLockOp.RELEASE_POSIX_OWNER, key(node), all);
         held.remove(node.id(), all);
     }
@@ -166,8 +191,12 @@ final class FileLockCalls {
     void keepAlive() {
         for (Map.Entry<String, List<PosixLockRange>> file : held.all().entrySet()) {
             try {
-                mount.remote().lock(PosixLockRequest.newBuilder()
-                        .setOp(PosixLockOp.KEEP_ALIVE).setKey(file.getKey()).addAllLocks(file.getValue()).build());
+                mount.remote()
+                        .lock(PosixLockRequest.newBuilder()
+                                .setOp(PosixLockOp.KEEP_ALIVE)
+                                .setKey(file.getKey())
+                                .addAllLocks(file.getValue())
+                                .build());
             } catch (IOException unreachable) {
                 LOG.warn("failed to renew the locks on {}: {}", file.getKey(), unreachable.getMessage());
             }

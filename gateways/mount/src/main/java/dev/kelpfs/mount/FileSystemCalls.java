@@ -16,7 +16,12 @@ import org.slf4j.LoggerFactory;
 
 /** Dispatches each FUSE request to its handler. Thread-safe. */
 record FileSystemCalls(
-        InodeTable nodes, NamespaceCalls names, AttributeCalls attributes, DirectoryCalls directories, FileCalls files, FileLockCalls locks,
+        InodeTable nodes,
+        NamespaceCalls names,
+        AttributeCalls attributes,
+        DirectoryCalls directories,
+        FileCalls files,
+        FileLockCalls locks,
         Supplier<KernelCache> kernel)
         implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(FileSystemCalls.class);
@@ -58,7 +63,7 @@ record FileSystemCalls(
             case Operation.GETLK -> locks.find(request, response);
             case Operation.SETLK -> locks.set(request, false, kernel.get());
             case Operation.SETLKW -> locks.set(request, true, kernel.get());
-            case Operation.DESTROY -> { }
+            case Operation.DESTROY -> {}
             // On ENOSYS the kernel falls back and does not send the operation again.
             default -> throw new ErrnoException(Errno.ENOSYS, "unsupported operation " + request.operation());
         }

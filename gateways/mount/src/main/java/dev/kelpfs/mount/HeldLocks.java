@@ -35,7 +35,8 @@ final class HeldLocks {
 
     synchronized boolean has(long node, long owner, boolean isFlock) {
         LockedFile file = files.get(node);
-        return file != null && file.ranges.stream().anyMatch(held -> held.getOwner() == owner && held.getIsFlock() == isFlock);
+        return file != null
+                && file.ranges.stream().anyMatch(held -> held.getOwner() == owner && held.getIsFlock() == isFlock);
     }
 
     synchronized void add(long node, String key, PosixLockRange lock) {
@@ -62,14 +63,16 @@ final class HeldLocks {
     private static void subtract(List<PosixLockRange> locks, PosixLockRange range) {
         List<PosixLockRange> rest = new ArrayList<>();
         locks.removeIf(lock -> {
-            boolean isUnaffected = lock.getOwner() != range.getOwner() || lock.getIsFlock() != range.getIsFlock()
+            boolean isUnaffected = lock.getOwner() != range.getOwner()
+                    || lock.getIsFlock() != range.getIsFlock()
                     || Long.compareUnsigned(lock.getStart(), range.getEnd()) > 0
                     || Long.compareUnsigned(range.getStart(), lock.getEnd()) > 0;
             if (isUnaffected) return false;
             if (Long.compareUnsigned(lock.getStart(), range.getStart()) < 0) {
                 rest.add(lock.toBuilder().setEnd(range.getStart() - 1).build());
             }
-            if (Long.compareUnsigned(lock.getEnd(), range.getEnd()) > 0) rest.add(lock.toBuilder().setStart(range.getEnd() + 1).build());
+            if (Long.compareUnsigned(lock.getEnd(), range.getEnd()) > 0)
+                rest.add(lock.toBuilder().setStart(range.getEnd() + 1).build());
             return true;
         });
         locks.addAll(rest);

@@ -48,7 +48,9 @@ final class KernelReadAhead {
         String device = "";
         for (String line : mounts.split("\n")) {
             String[] columns = line.split(" ");
-            if (columns.length > MOUNT_POINT_COLUMN && columns[MOUNT_POINT_COLUMN].replace("\\040", " ").equals(directory)) device = columns[DEVICE_COLUMN];
+            if (columns.length > MOUNT_POINT_COLUMN
+                    && columns[MOUNT_POINT_COLUMN].replace("\\040", " ").equals(directory))
+                device = columns[DEVICE_COLUMN];
         }
         return device;
     }

@@ -38,7 +38,8 @@ final class Listing {
         if (targetPage != pageNumber || index == 0) {
             while (targetPage > lastNames.size()) {
                 // Catch up on a directory that was opened under a previous mount process.
-                List<Entry> skipped = mount.remote().list(directory, lastNames.isEmpty() ? "" : lastNames.getLast(), PAGE_SIZE);
+                List<Entry> skipped =
+                        mount.remote().list(directory, lastNames.isEmpty() ? "" : lastNames.getLast(), PAGE_SIZE);
                 if (skipped.size() < PAGE_SIZE) return Optional.empty();
                 lastNames.add(skipped.getLast().getName());
             }

@@ -43,6 +43,7 @@ public final class Mount implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Mount.class);
     /** The file system type that users refer to in {@code fstab} and scripts. */
     private static final String TYPE = "seaweedfs";
+
     private static final Set<String> SYSTEM = Set.of("/topics", "/etc");
     private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(1);
     private static final int IDS_IN_SECOND_BITS = 22;
@@ -59,11 +60,18 @@ public final class Mount implements AutoCloseable {
     private final PeriodicTask flushTask;
     /** Whether a previous mount left uncommitted changes. Confined to {@link #flushTask}, as is the next field. */
     private boolean hasLeftovers = true;
+
     private int second;
 
     private Mount(
-            MountContext mount, KernelConnection kernel, OpenInodes files, WriteSpool unstored, DirectoryTimes times,
-            FileLockCalls locks, CacheInvalidator changes, ExecutorService threads) {
+            MountContext mount,
+            KernelConnection kernel,
+            OpenInodes files,
+            WriteSpool unstored,
+            DirectoryTimes times,
+            FileLockCalls locks,
+            CacheInvalidator changes,
+            ExecutorService threads) {
         this.kernel = kernel;
         this.files = files;
         this.times = times;
@@ -71,8 +79,13 @@ public final class Mount implements AutoCloseable {
         this.changes = changes;
         this.threads = threads;
         this.log = mount.log();
-        this.flushTask = new PeriodicTask("flushing pending changes", Thread.ofVirtual().name("mount-times").factory(),
-                mount.ticker(), FLUSH_INTERVAL, () -> flushPending(mount, unstored)).startImmediately();
+        this.flushTask = new PeriodicTask(
+                        "flushing pending changes",
+                        Thread.ofVirtual().name("mount-times").factory(),
+                        mount.ticker(),
+                        FLUSH_INTERVAL,
+                        () -> flushPending(mount, unstored))
+                .startImmediately();
     }
 
     /**
@@ -84,20 +97,38 @@ public final class Mount implements AutoCloseable {
      * @throws IOException if the filer does not respond or the directory cannot be mounted
      */
     public static Mount open(
-            FilerClient filer, MountOptions options, Disk disk, InstantSource clock, Ticker ticker, RandomGenerator random, Restart restart)
+            FilerClient filer,
+            MountOptions options,
+            Disk disk,
+            InstantSource clock,
+            Ticker ticker,
+            RandomGenerator random,
+            Restart restart)
             throws IOException {
         AttributeMapping attributes = new AttributeMapping(options.users(), options.groups());
-        Entry root = restart.isRestarted() ? awaitDirectory(filer, options, clock, ticker) : directory(filer, options, clock);
+        Entry root = restart.isRestarted()
+                ? awaitDirectory(filer, options, clock, ticker)
+                : directory(filer, options, clock);
         Path record = options.unstored().resolveSibling(options.unstored().getFileName() + ".nodes");
         List<KnownNode> known = restart.hasConnection() ? NodeLog.read(disk, record) : List.of();
         // IDs increase across restarts, because no process allocates this many per second.
-        InodeTable nodes = new InodeTable(options.path(), attributes.of(root), clock.instant().getEpochSecond() << IDS_IN_SECOND_BITS);
-        ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("mount-data-", 0).factory());
+        InodeTable nodes = new InodeTable(
+                options.path(), attributes.of(root), clock.instant().getEpochSecond() << IDS_IN_SECOND_BITS);
+        ExecutorService threads = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("mount-data-", 0).factory());
         // Requests start arriving as soon as the directory is mounted.
         CompletableFuture<KernelCache> mounted = new CompletableFuture<>();
-        MountContext mount = new MountContext(new ClusterFiles(filer, options.placement(), random.nextInt(1, Integer.MAX_VALUE)), nodes,
-                attributes, new ReentrantReadWriteLock(), clock, ticker,
-                new Freshness(ticker, options.validNanos()), NodeLog.create(disk, record), threads, options.chunkBytes(),
+        MountContext mount = new MountContext(
+                new ClusterFiles(filer, options.placement(), random.nextInt(1, Integer.MAX_VALUE)),
+                nodes,
+                attributes,
+                new ReentrantReadWriteLock(),
+                clock,
+                ticker,
+                new Freshness(ticker, options.validNanos()),
+                NodeLog.create(disk, record),
+                threads,
+                options.chunkBytes(),
                 // The kernel blocks an invalidation while a request on the same page is outstanding, so request threads
                 // must not wait for it.
                 node -> mounted.thenAcceptAsync(kernel -> kernel.invalidateContent(node.id()), threads));
@@ -106,13 +137,23 @@ public final class Mount implements AutoCloseable {
         OpenInodes files = new OpenInodes(mount, unstored, options.writeBytes());
         DirectoryTimes times = new DirectoryTimes(mount);
         NamespaceCalls names = new NamespaceCalls(mount, files, times, random);
-        DirectoryCalls directories = new DirectoryCalls(mount, files, times, path -> !options.showsSystem() && SYSTEM.contains(path));
+        DirectoryCalls directories =
+                new DirectoryCalls(mount, files, times, path -> !options.showsSystem() && SYSTEM.contains(path));
         FileLockCalls locks = new FileLockCalls(mount, files, random.nextLong(1, Long.MAX_VALUE));
-        FileSystemCalls calls = new FileSystemCalls(nodes, names, new AttributeCalls(mount, files, times), directories,
-                new FileCalls(mount, files, names, locks), locks, mounted::join);
-        MountPoint mountPoint = new MountPoint(options.directory(), options.source(), TYPE, options.allowsOthers(), options.isReadOnly());
+        FileSystemCalls calls = new FileSystemCalls(
+                nodes,
+                names,
+                new AttributeCalls(mount, files, times),
+                directories,
+                new FileCalls(mount, files, names, locks),
+                locks,
+                mounted::join);
+        MountPoint mountPoint = new MountPoint(
+                options.directory(), options.source(), TYPE, options.allowsOthers(), options.isReadOnly());
         if (!known.isEmpty()) await(() -> MountRecovery.run(mount, files, known));
-        KernelConnection kernel = restart.hasConnection() ? KernelConnection.resume(mountPoint, calls) : KernelConnection.open(mountPoint, calls);
+        KernelConnection kernel = restart.hasConnection()
+                ? KernelConnection.resume(mountPoint, calls)
+                : KernelConnection.open(mountPoint, calls);
         mounted.complete(kernel);
         KernelReadAhead.increase(disk, options.directory());
         if (!restart.command().isEmpty()) kernel.startWatchdog(restart);
@@ -121,13 +162,17 @@ public final class Mount implements AutoCloseable {
     }
 
     /** Retries until the filer responds. Applications that use the mount block in the meantime. */
-    private static Entry awaitDirectory(FilerClient filer, MountOptions options, InstantSource clock, Ticker ticker) throws IOException {
+    private static Entry awaitDirectory(FilerClient filer, MountOptions options, InstantSource clock, Ticker ticker)
+            throws IOException {
         while (true) {
             try {
                 return directory(filer, options, clock);
             } catch (FilerException unreachable) {
                 if (unreachable.reason() != FilerException.Reason.UNREACHABLE) throw unreachable;
-                LOG.warn("{} will resume when the filer is reachable: {}", options.directory(), unreachable.getMessage());
+                LOG.warn(
+                        "{} will resume when the filer is reachable: {}",
+                        options.directory(),
+                        unreachable.getMessage());
             }
             try {
                 ticker.sleep(FLUSH_INTERVAL);
@@ -143,12 +188,19 @@ public final class Mount implements AutoCloseable {
         if (known.isPresent()) return known.get();
         int slash = options.path().lastIndexOf('/');
         long now = clock.instant().getEpochSecond();
-        filer.create(CreateEntryRequest.newBuilder().setDirectory(slash == 0 ? "/" : options.path().substring(0, slash))
-                .setEntry(Entry.newBuilder().setName(options.path().substring(slash + 1)).setIsDirectory(true).setAttributes(
-                        FuseAttributes.newBuilder().setFileMode(FileModes.toEntry(FileModes.DIRECTORY | options.rootMode()))
-                                .setMtime(now).setCrtime(now)))
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(slash == 0 ? "/" : options.path().substring(0, slash))
+                .setEntry(Entry.newBuilder()
+                        .setName(options.path().substring(slash + 1))
+                        .setIsDirectory(true)
+                        .setAttributes(FuseAttributes.newBuilder()
+                                .setFileMode(FileModes.toEntry(FileModes.DIRECTORY | options.rootMode()))
+                                .setMtime(now)
+                                .setCrtime(now)))
                 .build());
-        return filer.find(options.path()).orElseThrow(() -> new IOException(options.path() + " was deleted by another client right after it was created"));
+        return filer.find(options.path())
+                .orElseThrow(() ->
+                        new IOException(options.path() + " was deleted by another client right after it was created"));
     }
 
     private void flushPending(MountContext mount, WriteSpool unstored) {
@@ -164,7 +216,9 @@ public final class Mount implements AutoCloseable {
             mount.log().add(mount.nodes().takeUnrecorded());
             files.record();
         } catch (IOException | RuntimeException failed) {
-            LOG.warn("cannot record open files; they will become stale if this process is killed: {}", failed.getMessage());
+            LOG.warn(
+                    "cannot record open files; they will become stale if this process is killed: {}",
+                    failed.getMessage());
         }
     }
 

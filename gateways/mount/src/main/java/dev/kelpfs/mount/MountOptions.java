@@ -18,5 +18,17 @@ import java.nio.file.Path;
  * @param unstored local directory for writes that the cluster cannot accept; exclusive to this mount
  */
 public record MountOptions(
-        String path, String directory, String source, Placement placement, int chunkBytes, long writeBytes, boolean allowsOthers,
-        boolean isReadOnly, IdMap users, IdMap groups, int rootMode, boolean showsSystem, long validNanos, Path unstored) {}
+        String path,
+        String directory,
+        String source,
+        Placement placement,
+        int chunkBytes,
+        long writeBytes,
+        boolean allowsOthers,
+        boolean isReadOnly,
+        IdMap users,
+        IdMap groups,
+        int rootMode,
+        boolean showsSystem,
+        long validNanos,
+        Path unstored) {}

@@ -46,14 +46,18 @@ final class MountRecovery {
         if (known == null) return;
         adopt(known.parent());
         Optional<Inode> node = mount.nodes().adopt(known);
-        if (node.isPresent() && !known.attributes().isDirectory() && !open(node.get())) mount.nodes().forget(id, 1);
+        if (node.isPresent() && !known.attributes().isDirectory() && !open(node.get()))
+            mount.nodes().forget(id, 1);
     }
 
     private boolean open(Inode node) {
         try {
             Optional<Entry> entry = mount.remote().find(mount.nodes().path(node).orElseThrow());
-            if (entry.isEmpty() || mount.attributes().of(entry.get()).inode() != node.attributes().inode()) return false;
-            node.setAttributes(mount.attributes().of(entry.get()), mount.ticker().nanos());
+            if (entry.isEmpty()
+                    || mount.attributes().of(entry.get()).inode()
+                            != node.attributes().inode()) return false;
+            node.setAttributes(
+                    mount.attributes().of(entry.get()), mount.ticker().nanos());
             files.adopt(node, entry.get());
             return true;
         } catch (IOException failed) {

@@ -51,7 +51,9 @@ final class NamespaceCalls {
      * @throws ErrnoException ENOENT if the node was deleted
      */
     private String path(Inode node) throws ErrnoException {
-        return mount.nodes().path(node).orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the directory was deleted"));
+        return mount.nodes()
+                .path(node)
+                .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the directory was deleted"));
     }
 
     private String child(Inode directory, String name) throws ErrnoException {
@@ -85,7 +87,9 @@ final class NamespaceCalls {
             return;
         }
         Optional<Entry> entry = withRenamesBlocked(() -> mount.remote().find(child(directory, name)));
-        for (int i = 0; i < MAX_LOOKUP_RETRIES && entry.isPresent() && isReplacedSince(directory, name, entry.get(), mark); i++) {
+        for (int i = 0;
+                i < MAX_LOOKUP_RETRIES && entry.isPresent() && isReplacedSince(directory, name, entry.get(), mark);
+                i++) {
             mark = mount.freshness().mark();
             entry = withRenamesBlocked(() -> mount.remote().find(child(directory, name)));
         }
@@ -95,17 +99,24 @@ final class NamespaceCalls {
 
     /** Returns whether the name may now refer to a different file, whose mapping must not be overwritten. */
     private boolean isReplacedSince(Inode directory, String name, Entry entry, Freshness.Mark mark) {
-        return mount.freshness().isNameChangedSince(directory, name, mark) && mount.nodes().find(directory, name)
-                .filter(node -> node.attributes().inode() != mount.attributes().of(entry).inode()).isPresent();
+        return mount.freshness().isNameChangedSince(directory, name, mark)
+                && mount.nodes()
+                        .find(directory, name)
+                        .filter(node -> node.attributes().inode()
+                                != mount.attributes().of(entry).inode())
+                        .isPresent();
     }
 
     /** Responds with an entry just received from the filer. */
-    private Inode respond(Inode directory, String name, Entry entry, Freshness.Mark mark, FuseResponse response) throws IOException {
+    private Inode respond(Inode directory, String name, Entry entry, Freshness.Mark mark, FuseResponse response)
+            throws IOException {
         FileAttributes fetched = mount.attributes().of(entry);
         Inode node = mount.nodes().lookup(directory, name, fetched);
         FileAttributes seen = fetched.isDirectory() ? times.apply(node, fetched) : fetched;
         Optional<OpenInode> open = files.find(node);
-        long valid = open.isPresent() ? open.get().refresh(entry, seen, mark) : mount.freshness().accept(node, seen, mark);
+        long valid = open.isPresent()
+                ? open.get().refresh(entry, seen, mark)
+                : mount.freshness().accept(node, seen, mark);
         response.putEntry(node.id(), node.attributes(), mount.freshness().validNanos(mark), valid);
         return node;
     }
@@ -121,13 +132,20 @@ final class NamespaceCalls {
         FileAttributes parent = directory.attributes();
         boolean inherits = (parent.mode() & FileModes.SETGID) != 0;
         int full = inherits && (mode & FileModes.TYPE) == FileModes.DIRECTORY ? mode | FileModes.SETGID : mode;
-        return Entry.newBuilder().setIsDirectory((mode & FileModes.TYPE) == FileModes.DIRECTORY)
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(FileModes.toEntry(full))
+        return Entry.newBuilder()
+                .setIsDirectory((mode & FileModes.TYPE) == FileModes.DIRECTORY)
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(FileModes.toEntry(full))
                         .setUid(mount.attributes().users().toFiler(request.uid()))
                         .setGid(mount.attributes().groups().toFiler(inherits ? parent.gid() : request.gid()))
                         .setInode(random.nextLong(2, Long.MAX_VALUE))
-                        .setCrtime(seconds).setMtime(seconds).setMtimeNs(nanos).setCtime(seconds).setCtimeNs(nanos)
-                        .setAtime(seconds).setAtimeNs(nanos));
+                        .setCrtime(seconds)
+                        .setMtime(seconds)
+                        .setMtimeNs(nanos)
+                        .setCtime(seconds)
+                        .setCtimeNs(nanos)
+                        .setAtime(seconds)
+                        .setAtimeNs(nanos));
     }
 
     /** Creates an entry. The result indicates whether another client created it first. */
@@ -142,7 +160,8 @@ final class NamespaceCalls {
         return created;
     }
 
-    private Inode createAndRespond(FuseRequest request, FuseResponse response, String name, Entry entry) throws IOException {
+    private Inode createAndRespond(FuseRequest request, FuseResponse response, String name, Entry entry)
+            throws IOException {
         Inode directory = mount.nodes().get(request.node());
         Freshness.Mark mark = mount.freshness().mark();
         Created created = create(directory, name, entry);
@@ -154,7 +173,11 @@ final class NamespaceCalls {
         Inode directory = mount.nodes().get(request.node());
         int mode = FileModes.DIRECTORY | (request.intAt(0) & PERMISSIONS);
         Freshness.Mark mark = mount.freshness().mark();
-        Inode newEntry = createAndRespond(request, response, request.textAt(8), newEntry(directory, request, mode).build());
+        Inode newEntry = createAndRespond(
+                request,
+                response,
+                request.textAt(8),
+                newEntry(directory, request, mode).build());
         newEntry.setComplete(mount.freshness().isCurrent(mark));
     }
 
@@ -190,8 +213,13 @@ final class NamespaceCalls {
         id[LINK_ID_BYTES] = 1;
         long now = mount.now();
         Freshness.Mark mark = mount.freshness().mark();
-        Entry linked = withRenamesBlocked(() -> mount.remote().link(path(file), child(directory, name), ByteString.copyFrom(id),
-                Math.floorDiv(now, EpochNanos.PER_SECOND), (int) Math.floorMod(now, EpochNanos.PER_SECOND)));
+        Entry linked = withRenamesBlocked(() -> mount.remote()
+                .link(
+                        path(file),
+                        child(directory, name),
+                        ByteString.copyFrom(id),
+                        Math.floorDiv(now, EpochNanos.PER_SECOND),
+                        (int) Math.floorMod(now, EpochNanos.PER_SECOND)));
         mount.nodes().markHardLinked(file);
         times.changed(directory, name);
         respond(directory, name, linked, mark, response);
@@ -203,7 +231,8 @@ final class NamespaceCalls {
         Optional<Inode> node = mount.nodes().find(directory, name);
         Optional<OpenInode> open = isDirectory ? Optional.empty() : node.flatMap(files::find);
         Optional<Entry> orphan = withRenamesBlocked(() -> {
-            if (open.isPresent()) return mount.remote().deleteOpen(child(directory, name), remoteEntry -> isSameFile(remoteEntry, node));
+            if (open.isPresent())
+                return mount.remote().deleteOpen(child(directory, name), remoteEntry -> isSameFile(remoteEntry, node));
             mount.remote().delete(child(directory, name));
             return Optional.empty();
         });
@@ -218,7 +247,9 @@ final class NamespaceCalls {
      * flight.
      */
     private boolean isSameFile(Entry remoteEntry, Optional<Inode> node) {
-        return node.isPresent() && mount.attributes().of(remoteEntry).inode() == node.get().attributes().inode();
+        return node.isPresent()
+                && mount.attributes().of(remoteEntry).inode()
+                        == node.get().attributes().inode();
     }
 
     private void onUnlinked(Inode node) {
@@ -226,8 +257,19 @@ final class NamespaceCalls {
         synchronized (node) {
             FileAttributes before = node.attributes();
             int links = before.isDirectory() ? 0 : before.links() - 1;
-            node.replaceAttributes(new FileAttributes(before.inode(), before.mode(), links, before.uid(), before.gid(), before.size(),
-                    before.blocks(), before.device(), before.accessedNs(), before.modifiedNs(), now, before.isPlain()));
+            node.replaceAttributes(new FileAttributes(
+                    before.inode(),
+                    before.mode(),
+                    links,
+                    before.uid(),
+                    before.gid(),
+                    before.size(),
+                    before.blocks(),
+                    before.device(),
+                    before.accessedNs(),
+                    before.modifiedNs(),
+                    now,
+                    before.isPlain()));
             mount.freshness().recordLocalChange(node);
         }
     }
@@ -238,7 +280,8 @@ final class NamespaceCalls {
      * @param namesOffset the offset of the two names in the request
      */
     void rename(FuseRequest request, int flags, int namesOffset) throws IOException {
-        if ((flags & ~(NO_REPLACE | EXCHANGE)) != 0) throw new ErrnoException(Errno.EINVAL, "unsupported rename flags " + flags);
+        if ((flags & ~(NO_REPLACE | EXCHANGE)) != 0)
+            throw new ErrnoException(Errno.EINVAL, "unsupported rename flags " + flags);
         Inode from = mount.nodes().get(request.node());
         Inode to = mount.nodes().get(request.longAt(0));
         String name = request.textAt(namesOffset);
@@ -261,12 +304,18 @@ final class NamespaceCalls {
     /** An open file whose last link was replaced by a rename. */
     private record Replaced(Inode node, OpenInode file, Entry entry) {}
 
-    private Optional<Replaced> rename(Inode from, String name, Inode to, String newName, boolean replaces) throws IOException {
+    private Optional<Replaced> rename(Inode from, String name, Inode to, String newName, boolean replaces)
+            throws IOException {
         Optional<Inode> target = mount.nodes().find(to, newName);
         Optional<OpenInode> open = target.flatMap(files::find);
         Optional<Entry> orphan = Optional.empty();
         if (open.isPresent() && replaces) {
-            orphan = mount.remote().renameOverOpen(child(from, name), child(to, newName), mount.now(), remoteEntry -> isSameFile(remoteEntry, target));
+            orphan = mount.remote()
+                    .renameOverOpen(
+                            child(from, name),
+                            child(to, newName),
+                            mount.now(),
+                            remoteEntry -> isSameFile(remoteEntry, target));
         } else mount.remote().rename(child(from, name), child(to, newName), replaces);
         mount.nodes().move(from, name, to, newName);
         target.ifPresent(this::onUnlinked);
@@ -281,8 +330,14 @@ final class NamespaceCalls {
     }
 
     private void exchange(Inode from, String name, Inode to, String newName) throws IOException {
-        boolean areFiles = mount.nodes().find(from, name).filter(node -> !node.attributes().isDirectory()).isPresent()
-                && mount.nodes().find(to, newName).filter(node -> !node.attributes().isDirectory()).isPresent();
+        boolean areFiles = mount.nodes()
+                        .find(from, name)
+                        .filter(node -> !node.attributes().isDirectory())
+                        .isPresent()
+                && mount.nodes()
+                        .find(to, newName)
+                        .filter(node -> !node.attributes().isDirectory())
+                        .isPresent();
         if (!areFiles) throw new ErrnoException(Errno.EINVAL, "only files can be exchanged");
         mount.remote().exchange(child(from, name), child(to, newName), mount.now());
         mount.nodes().exchange(from, name, to, newName);

@@ -1,8 +1,8 @@
 package dev.kelpfs.s3;
 
+import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.protocol.IamException;
 import dev.kelpfs.identity.stored.StoredIdentities;
-import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.signature.KeyHolders;
 import java.io.UncheckedIOException;
@@ -20,18 +20,21 @@ record CurrentKeys(StoredIdentities identities) implements KeyHolders {
                 default -> S3Error.INVALID_ACCESS_KEY_ID.failure().with("AWSAccessKeyId", accessKeyId);
             };
         } catch (UncheckedIOException unreachable) {
-            throw S3Error.SERVICE_UNAVAILABLE.failure("the filer that stores the access keys is unreachable; try again");
+            throw S3Error.SERVICE_UNAVAILABLE.failure(
+                    "the filer that stores the access keys is unreachable; try again");
         }
     }
 
     @Override
     public void recordUse(KeyHolder holder) {
         // Skip sessions, which each have a new key.
-        if (isKnown(holder.key().id(), "")) identities.uses().recordUse(holder.key().id());
+        if (isKnown(holder.key().id(), ""))
+            identities.uses().recordUse(holder.key().id());
     }
 
     @Override
     public boolean isKnown(String accessKeyId, String sessionToken) {
-        return identities.get().holderOf(accessKeyId).isPresent() || identities.session(sessionToken).isPresent();
+        return identities.get().holderOf(accessKeyId).isPresent()
+                || identities.session(sessionToken).isPresent();
     }
 }

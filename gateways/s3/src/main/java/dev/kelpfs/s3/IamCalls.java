@@ -39,6 +39,7 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
     private static final int MAX_BODY_BYTES = 256 << 10;
     /** Larger STS calls contain policies, whose validation would stall the event loop. */
     private static final int MAX_INLINE_STS_BYTES = 4 << 10;
+
     private static final String STS_VERSION = "2011-06-15";
 
     /** Returns whether a request is an IAM, STS or SNS call rather than an S3 request. */
@@ -49,7 +50,9 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
 
     /** Returns whether a request is a signed STS call, which can usually be served from memory. */
     static boolean isStsCall(Request request) {
-        return request.method().equals(HttpMethod.POST) && request.rawQuery().isEmpty() && request.contentLength() <= MAX_INLINE_STS_BYTES
+        return request.method().equals(HttpMethod.POST)
+                && request.rawQuery().isEmpty()
+                && request.contentLength() <= MAX_INLINE_STS_BYTES
                 && request.header("authorization").orElse("").contains("/sts/aws4_request");
     }
 
@@ -72,15 +75,19 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
             form.names().forEach(name -> parameters.put(name, form.text(name)));
             if (parameters.getOrDefault("Version", "").equals(STS_VERSION)) service = Service.STS;
             ServiceSender sender = authenticator.authenticate(request, query, body, isOpen);
-            service = sender.service().isEmpty() ? service : Service.of(sender.service()).orElseThrow(
-                    () -> IamError.NOT_IMPLEMENTED.failure("service " + sender.service() + " is not supported; expected s3, iam, sts or sns"));
+            service = sender.service().isEmpty()
+                    ? service
+                    : Service.of(sender.service())
+                            .orElseThrow(() -> IamError.NOT_IMPLEMENTED.failure(
+                                    "service " + sender.service() + " is not supported; expected s3, iam, sts or sns"));
             Optional<Identity> signer = sender.identity();
             String action = parameters.getOrDefault("Action", "");
             exchange.call(service.code() + ":" + action, signer);
             Call.Signer caller = new Call.Signer(
                     signer.orElse(unsigned), sender.accessKeyId(), sender.sessionToken(), signer.isEmpty() && !isOpen);
             Call call = new Call(service, action, new CallParameters(parameters), caller, key -> values(request, key));
-            return response(200, service == Service.SNS ? topics(call, exchange.id()) : api.respond(call, exchange.id()));
+            return response(
+                    200, service == Service.SNS ? topics(call, exchange.id()) : api.respond(call, exchange.id()));
         } catch (IamException rejected) {
             return errorResponse(service, rejected, exchange);
         } catch (S3Exception rejected) {
@@ -91,8 +98,10 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
     }
 
     private String topics(Call call, String requestId) throws IOException {
-        if (call.signer().isAnonymous()) throw IamError.MISSING_AUTHENTICATION_TOKEN.failure("this call must be signed with an access key");
-        return topics.respond(new TopicCalls.Call(call.action(), call.form(), call.signer().identity(), call.keys()), requestId);
+        if (call.signer().isAnonymous())
+            throw IamError.MISSING_AUTHENTICATION_TOKEN.failure("this call must be signed with an access key");
+        return topics.respond(
+                new TopicCalls.Call(call.action(), call.form(), call.signer().identity(), call.keys()), requestId);
     }
 
     private static Response errorResponse(Service service, IamException rejected, RequestContext exchange) {

@@ -52,7 +52,8 @@ final class LongRequests {
     /** Returns whether a request may be long-running. Never true for reads, which can be handled on an event loop. */
     static boolean mayRunLong(Request request) {
         return (request.method().equals(HttpMethod.PUT) && request.headers().contains("x-amz-copy-source"))
-                || (request.method().equals(HttpMethod.POST) && request.rawQuery().contains("uploadId="));
+                || (request.method().equals(HttpMethod.POST)
+                        && request.rawQuery().contains("uploadId="));
     }
 
     /**
@@ -106,7 +107,8 @@ final class LongRequests {
             throw stopping;
         } catch (Exception failed) {
             Response error = errors.afterStart(request, failed);
-            if (error.status() >= FIRST_SERVER_ERROR) LOG.error("{} {} failed", request.method(), request.rawPath(), failed);
+            if (error.status() >= FIRST_SERVER_ERROR)
+                LOG.error("{} {} failed", request.method(), request.rawPath(), failed);
             return Optional.of(error);
         }
     }

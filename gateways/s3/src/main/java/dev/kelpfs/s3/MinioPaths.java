@@ -16,7 +16,8 @@ import dev.kelpfs.s3.protocol.S3Error;
  * @param readiness fails if objects cannot be served
  * @param gateway handles all other requests
  */
-record MinioPaths(ObjectTree objects, BucketHosts hosts, BlockingHandler readiness, BlockingHandler gateway) implements BlockingHandler {
+record MinioPaths(ObjectTree objects, BucketHosts hosts, BlockingHandler readiness, BlockingHandler gateway)
+        implements BlockingHandler {
     private static final String BUCKET = "minio";
     private static final String HEALTH = "/minio/health/";
     private static final String ADMINISTRATION = "/minio/admin/";
@@ -24,10 +25,12 @@ record MinioPaths(ObjectTree objects, BucketHosts hosts, BlockingHandler readine
     @Override
     public Response handle(Request request) throws Exception {
         String path = request.path();
-        boolean isMinioPath = (path.startsWith(HEALTH) || path.startsWith(ADMINISTRATION)) && hosts.target(request).bucket().equals(BUCKET)
+        boolean isMinioPath = (path.startsWith(HEALTH) || path.startsWith(ADMINISTRATION))
+                && hosts.target(request).bucket().equals(BUCKET)
                 && objects.findBucket(BUCKET).isEmpty();
         if (!isMinioPath) return gateway.handle(request);
         if (path.startsWith(HEALTH)) return path.equals(HEALTH + "live") ? Response.of(200) : readiness.handle(request);
-        throw S3Error.NOT_IMPLEMENTED.failure("the MinIO admin API (mc admin, mc quota) is not supported;" + " use aws iam for users and policies, and weed shell or the console for everything else");
+        throw S3Error.NOT_IMPLEMENTED.failure("the MinIO admin API (mc admin, mc quota) is not supported;"
+                + " use aws iam for users and policies, and weed shell or the console for everything else");
     }
 }

@@ -47,7 +47,8 @@ final class RecordingPermissions implements Permissions {
             Permissions.super.require(operation, headers, bucket, key);
         } catch (S3Exception denied) {
             if (isAnonymous || denied.error() != S3Error.ACCESS_DENIED) throw denied;
-            throw S3Error.ACCESS_DENIED.failure("User: " + caller.principal().arn() + " is not authorized to perform: " + missing);
+            throw S3Error.ACCESS_DENIED.failure(
+                    "User: " + caller.principal().arn() + " is not authorized to perform: " + missing);
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.kelpfs.s3;
 
 import dev.kelpfs.core.tls.TlsSettings;
-import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.identity.Identities;
+import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.s3.encryption.KeySource;
 import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.s3.monitoring.AuditSettings;
@@ -29,8 +29,15 @@ import java.util.Optional;
  * @param options operator-tunable behavior
  */
 public record S3Config(
-        ServerSettings server, Identities identities, BucketHosts hosts, Optional<Https> https, KeySource encryption,
-        List<String> buckets, Optional<AuditSettings> audit, EventTargets events, Options options) {
+        ServerSettings server,
+        Identities identities,
+        BucketHosts hosts,
+        Optional<Https> https,
+        KeySource encryption,
+        List<String> buckets,
+        Optional<AuditSettings> audit,
+        EventTargets events,
+        Options options) {
     /**
      * Client-facing TLS. The files are reloaded when they change.
      *
@@ -54,8 +61,15 @@ public record S3Config(
      * @param lifecycleDay the length of a day for lifecycle rules, in whole seconds; can be shortened to test rules
      */
     public record Options(
-            String signedHost, List<String> allowedOrigins, boolean deletesFullBuckets, boolean createsBuckets, boolean encryptsData,
-            int fileMode, Duration lifecycleDay, Transfers transfers, IamApi.Access iam,
+            String signedHost,
+            List<String> allowedOrigins,
+            boolean deletesFullBuckets,
+            boolean createsBuckets,
+            boolean encryptsData,
+            int fileMode,
+            Duration lifecycleDay,
+            Transfers transfers,
+            IamApi.Access iam,
             TrustedProxies proxies) {
         public static final Options DEFAULT = new Options(
                 "", List.of(), false, false, false, FileModeTree.DEFAULT_MODE, LifecycleRun.DAY, Transfers.UNLIMITED);
@@ -66,10 +80,25 @@ public record S3Config(
 
         /** Creates options with the full IAM API enabled. */
         public Options(
-                String signedHost, List<String> allowedOrigins, boolean deletesFullBuckets, boolean createsBuckets, boolean encryptsData,
-                int fileMode, Duration lifecycleDay, Transfers transfers) {
-            this(signedHost, allowedOrigins, deletesFullBuckets, createsBuckets, encryptsData, fileMode, lifecycleDay, transfers,
-                    IamApi.Access.CHANGES, TrustedProxies.of(""));
+                String signedHost,
+                List<String> allowedOrigins,
+                boolean deletesFullBuckets,
+                boolean createsBuckets,
+                boolean encryptsData,
+                int fileMode,
+                Duration lifecycleDay,
+                Transfers transfers) {
+            this(
+                    signedHost,
+                    allowedOrigins,
+                    deletesFullBuckets,
+                    createsBuckets,
+                    encryptsData,
+                    fileMode,
+                    lifecycleDay,
+                    transfers,
+                    IamApi.Access.CHANGES,
+                    TrustedProxies.of(""));
         }
     }
 
@@ -95,7 +124,15 @@ public record S3Config(
     }
 
     public S3Config(ServerSettings server, Identities identities) {
-        this(server, identities, BucketHosts.NONE, Optional.empty(), KeySource.FILER, List.of(), Optional.empty(), EventTargets.NONE,
+        this(
+                server,
+                identities,
+                BucketHosts.NONE,
+                Optional.empty(),
+                KeySource.FILER,
+                List.of(),
+                Optional.empty(),
+                EventTargets.NONE,
                 Options.DEFAULT);
     }
 

@@ -35,13 +35,20 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
      */
     Response afterStart(Request request, Throwable failure) {
         S3Exception s3Exception = s3Exception(failure);
-        return describe(request, s3Exception, xml -> xml.text("LastModified", "never, because of " + s3Exception.error().code()));
+        return describe(
+                request,
+                s3Exception,
+                xml -> xml.text(
+                        "LastModified",
+                        "never, because of " + s3Exception.error().code()));
     }
 
     private Response describe(Request request, S3Exception s3Exception, UnaryOperator<XmlWriter> extraElements) {
         String existingId = s3Exception.headers().getOrDefault(S3Gateway.REQUEST_ID.toString(), "");
         String id = existingId.isEmpty() ? ids.next().toString() : existingId;
-        XmlWriter xml = XmlWriter.plain("Error").text("Code", s3Exception.error().code()).text("Message", s3Exception.reason());
+        XmlWriter xml = XmlWriter.plain("Error")
+                .text("Code", s3Exception.error().code())
+                .text("Message", s3Exception.reason());
         Map<String, String> details = new LinkedHashMap<>(s3Exception.details());
         details.put("Resource", request.path());
         details.put("RequestId", id);
@@ -49,7 +56,8 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
         if (address.hasKey()) details.putIfAbsent("Key", address.key());
         if (address.hasBucket()) details.putIfAbsent("BucketName", address.bucket());
         details.forEach(xml::text);
-        Response response = XmlResponses.of(s3Exception.status(), extraElements.apply(xml)).header(S3Gateway.REQUEST_ID, id);
+        Response response =
+                XmlResponses.of(s3Exception.status(), extraElements.apply(xml)).header(S3Gateway.REQUEST_ID, id);
         s3Exception.headers().forEach(response::header);
         return ErrorResponses.withRetry(response);
     }
@@ -72,20 +80,27 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
     private static S3Exception s3Exception(Throwable failure) {
         return switch (failure) {
             case S3Exception rejected -> rejected;
-            case RequestBodyException body -> switch (body.status()) {
-                case 408 -> S3Error.REQUEST_TIMEOUT.failure();
-                case 413 -> S3Error.ENTITY_TOO_LARGE.failure();
-                default -> S3Error.INCOMPLETE_BODY.failure(ErrorResponses.messageOf(body));
-            };
-            case HttpException rejected -> switch (rejected.status()) {
-                case 503 -> S3Error.SLOW_DOWN.failure(rejected.reason());
-                case 405 -> S3Error.METHOD_NOT_ALLOWED.failure();
-                default -> rejected.status() < 500 ? S3Error.INVALID_REQUEST.failure(rejected.reason()) : S3Error.INTERNAL_ERROR.failure();
-            };
-            case KelpException full when full.reason() == KelpException.Reason.NO_SPACE -> S3Error.SERVICE_UNAVAILABLE.failure(
-                    "The cluster is out of space: " + full.explanation());
+            case RequestBodyException body ->
+                switch (body.status()) {
+                    case 408 -> S3Error.REQUEST_TIMEOUT.failure();
+                    case 413 -> S3Error.ENTITY_TOO_LARGE.failure();
+                    default -> S3Error.INCOMPLETE_BODY.failure(ErrorResponses.messageOf(body));
+                };
+            case HttpException rejected ->
+                switch (rejected.status()) {
+                    case 503 -> S3Error.SLOW_DOWN.failure(rejected.reason());
+                    case 405 -> S3Error.METHOD_NOT_ALLOWED.failure();
+                    default ->
+                        rejected.status() < 500
+                                ? S3Error.INVALID_REQUEST.failure(rejected.reason())
+                                : S3Error.INTERNAL_ERROR.failure();
+                };
+            case KelpException full
+            when full.reason() == KelpException.Reason.NO_SPACE ->
+                S3Error.SERVICE_UNAVAILABLE.failure("The cluster is out of space: " + full.explanation());
             case ConflictingStateException state -> S3Error.INVALID_REQUEST.failure(String.valueOf(state.getMessage()));
-            case KelpException permanent when !isTransient(permanent) ->
+            case KelpException permanent
+            when !isTransient(permanent) ->
                 S3Error.INTERNAL_ERROR.failure("The data cannot be read or stored; see the gateway log for details.");
             // No filer, volume server or master was available; clients retry on 503.
             case KelpException unreachable -> S3Error.SERVICE_UNAVAILABLE.failure();
@@ -97,7 +112,9 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
     /** Returns whether a retry may succeed once servers are back or less loaded. */
     private static boolean isTransient(KelpException failure) {
         int status = failure.httpStatus().orElse(0);
-        return status == 429 || status == 503 || failure.reason() == KelpException.Reason.UNAVAILABLE
+        return status == 429
+                || status == 503
+                || failure.reason() == KelpException.Reason.UNAVAILABLE
                 || failure.getCause() instanceof IOException;
     }
 }

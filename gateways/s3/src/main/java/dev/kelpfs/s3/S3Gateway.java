@@ -8,7 +8,6 @@ import dev.kelpfs.http.RequestIds;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.stored.StoredIdentities;
-import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.s3.bucket.BucketConfiguration;
 import dev.kelpfs.s3.event.EventOrigin;
 import dev.kelpfs.s3.event.EventRule;
@@ -53,7 +52,8 @@ final class S3Gateway implements BlockingHandler {
     static final AsciiString REQUEST_ID = AsciiString.cached("x-amz-request-id");
 
     private static final Identity LOCAL = Identity.administrator("admin");
-    private static final Identity ANONYMOUS = Identity.of("anonymous", new Identity.Account("anonymous", "anonymous"), List.of());
+    private static final Identity ANONYMOUS =
+            Identity.of("anonymous", new Identity.Account("anonymous", "anonymous"), List.of());
 
     private static final Set<S3Operation> UPLOAD_OPERATIONS =
             Set.of(S3Operation.PUT_OBJECT, S3Operation.COPY_OBJECT, S3Operation.CREATE_MULTIPART_UPLOAD);
@@ -67,8 +67,15 @@ final class S3Gateway implements BlockingHandler {
 
     /** Services that every request needs, regardless of its operation. */
     record Services(
-            BucketHosts hosts, RequestLimits limits, UploadLimits uploads, LongRequests longRequests, RequestIds ids, Monitor monitor,
-            MissingBuckets missing, ObjectTree objects, Optional<IamCalls> iam) {}
+            BucketHosts hosts,
+            RequestLimits limits,
+            UploadLimits uploads,
+            LongRequests longRequests,
+            RequestIds ids,
+            Monitor monitor,
+            MissingBuckets missing,
+            ObjectTree objects,
+            Optional<IamCalls> iam) {}
 
     /** Hook that runs before an administrator uploads to a bucket that may not exist. */
     @FunctionalInterface
@@ -77,7 +84,11 @@ final class S3Gateway implements BlockingHandler {
     }
 
     S3Gateway(
-            StoredIdentities identities, Services services, Authenticator authenticator, Authorizer access, CorsHandlers cors,
+            StoredIdentities identities,
+            Services services,
+            Authenticator authenticator,
+            Authorizer access,
+            CorsHandlers cors,
             Map<S3Operation, S3Handler> handlers) {
         this.services = services;
         this.access = access;
@@ -93,7 +104,8 @@ final class S3Gateway implements BlockingHandler {
 
     @Override
     public Response handle(Request request) throws Exception {
-        RequestContext exchange = new RequestContext(request, services.ids.next().toString());
+        RequestContext exchange =
+                new RequestContext(request, services.ids.next().toString());
         if (!LongRequests.mayRunLong(request)) return observe(request, exchange, EarlyResponse.NEVER);
         EarlyResponse early = EarlyResponse.possible();
         early.describe(head -> head.header(REQUEST_ID, exchange.id()));
@@ -102,8 +114,11 @@ final class S3Gateway implements BlockingHandler {
 
     private Response observe(Request request, RequestContext exchange, EarlyResponse early) throws Exception {
         try {
-            return services.monitor.observe(
-                    exchange, () -> BucketCacheTree.during(() -> handle(request, exchange, early)), S3Errors::outcome)
+            return services.monitor
+                    .observe(
+                            exchange,
+                            () -> BucketCacheTree.during(() -> handle(request, exchange, early)),
+                            S3Errors::outcome)
                     .header(REQUEST_ID, exchange.id());
         } catch (S3Exception rejected) {
             throw rejected.withHeader(REQUEST_ID.toString(), exchange.id());
@@ -130,16 +145,21 @@ final class S3Gateway implements BlockingHandler {
      * Adds the bucket's region to an error. Clients discover it by sending an unsigned request and reading the denial.
      */
     private S3Exception withRegion(S3Exception rejected, String bucket) throws IOException {
-        services.objects.findBucket(bucket).map(BucketConfiguration::region)
+        services.objects
+                .findBucket(bucket)
+                .map(BucketConfiguration::region)
                 .ifPresent(region -> rejected.withHeader("x-amz-bucket-region", region));
         return rejected;
     }
 
-    private Response respond(Request request, ObjectAddress address, RequestContext exchange, EarlyResponse early) throws Exception {
+    private Response respond(Request request, ObjectAddress address, RequestContext exchange, EarlyResponse early)
+            throws Exception {
         QueryParameters parameters = QueryParameters.parse(request.rawQuery());
         parameters.requireNoDuplicates();
         if (services.iam().isPresent() && IamCalls.matches(request, address)) {
-            return services.iam().get().respond(request, parameters, exchange, unsignedIdentity(request), isOpen(request));
+            return services.iam()
+                    .get()
+                    .respond(request, parameters, exchange, unsignedIdentity(request), isOpen(request));
         }
         Sender sender = authenticator.authenticate(request, address, parameters, isOpen(request));
         PresignedHeaders.apply(request, parameters);
@@ -152,12 +172,14 @@ final class S3Gateway implements BlockingHandler {
         UnsupportedHeaders.reject(request);
         boolean isAnonymous = sender.identity().isEmpty() && caller != LOCAL;
         if (isAnonymous && parameters.names().stream().anyMatch(name -> name.startsWith("response-"))) {
-            throw S3Error.INVALID_REQUEST.failure("Request specific response headers cannot be used for anonymous GET requests.");
+            throw S3Error.INVALID_REQUEST.failure(
+                    "Request specific response headers cannot be used for anonymous GET requests.");
         }
         RequestDocument body = new RequestDocument(request, sender.payload(), operation);
         Permissions permissions = new RecordingPermissions(
                 access.of(request, parameters, body, caller, isAnonymous), caller, isAnonymous, exchange::denialReason);
-        boolean mayCreateBucket = UPLOAD_OPERATIONS.contains(operation) && caller.isAdministrator()
+        boolean mayCreateBucket = UPLOAD_OPERATIONS.contains(operation)
+                && caller.isAdministrator()
                 && permissions.allow(S3Operation.CREATE_BUCKET, address.bucket(), "");
         if (mayCreateBucket) services.missing.provide(address.bucket(), caller);
         if (operation == S3Operation.DELETE_OBJECTS) permissions = auditDeletions(permissions, exchange);
@@ -170,8 +192,9 @@ final class S3Gateway implements BlockingHandler {
                 request, address, parameters, caller, isAnonymous, permissions, sender.payload(), body, early);
         S3Handler handler = requireNonNull(handlers.get(operation));
         Optional<EventOrigin> origin = origin(exchange, operation, caller);
-        return services.uploads.admit(request, () ->
-                origin.isPresent() ? origin.get().during(() -> handler.handle(call)) : handler.handle(call));
+        return services.uploads.admit(
+                request,
+                () -> origin.isPresent() ? origin.get().during(() -> handler.handle(call)) : handler.handle(call));
     }
 
     /**
@@ -179,9 +202,12 @@ final class S3Gateway implements BlockingHandler {
      * notifications.
      */
     private static Optional<EventOrigin> origin(RequestContext exchange, S3Operation operation, Identity caller) {
-        boolean hasNotifications = exchange.settings().filter(bucket -> bucket.containsExtended(EventRule.ATTRIBUTE)).isPresent();
+        boolean hasNotifications = exchange.settings()
+                .filter(bucket -> bucket.containsExtended(EventRule.ATTRIBUTE))
+                .isPresent();
         Optional<EventType> type = hasNotifications ? EventOrigin.typeOf(operation) : Optional.empty();
-        return type.map(found -> new EventOrigin(found, exchange.id(), BucketHosts.client(exchange.request()), caller.name()));
+        return type.map(
+                found -> new EventOrigin(found, exchange.id(), BucketHosts.client(exchange.request()), caller.name()));
     }
 
     /** Records for the audit log the keys that a batch delete is allowed to delete. */

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 public final class S3Keys {
     public static final List<KnownKey> ALL = Stream.of(
                     TlsSettings.keysOf("s3"), KnownKey.read("s3.sse", "kek", "key", "kek.passphrase"), KmsSettings.KEYS)
-            .flatMap(List::stream).toList();
+            .flatMap(List::stream)
+            .toList();
 
     private S3Keys() {}
 
@@ -23,8 +24,12 @@ public final class S3Keys {
      *
      * @param files reads the files that the settings refer to
      */
-    public static KeySource encryption(Configuration configuration, TextFileReader files) throws ConfigurationException {
-        return new KeySource(configuration.text("s3.sse.kek", ""), configuration.text("s3.sse.key", ""),
-                configuration.text("s3.sse.kek.passphrase", ""), KmsSettings.of(configuration, files));
+    public static KeySource encryption(Configuration configuration, TextFileReader files)
+            throws ConfigurationException {
+        return new KeySource(
+                configuration.text("s3.sse.kek", ""),
+                configuration.text("s3.sse.key", ""),
+                configuration.text("s3.sse.kek.passphrase", ""),
+                KmsSettings.of(configuration, files));
     }
 }

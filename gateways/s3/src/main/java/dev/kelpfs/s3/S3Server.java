@@ -32,7 +32,6 @@ import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.identity.provider.ProviderTokens;
 import dev.kelpfs.identity.provider.WebDocuments;
 import dev.kelpfs.identity.stored.StoredIdentities;
-import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.s3.accesslog.AccessLogs;
 import dev.kelpfs.s3.accesslog.LoggingHandlers;
 import dev.kelpfs.s3.acl.AclRequests;
@@ -85,10 +84,10 @@ import dev.kelpfs.s3.setting.BucketSettings;
 import dev.kelpfs.s3.setting.BucketTagHandlers;
 import dev.kelpfs.s3.setting.CorsHandlers;
 import dev.kelpfs.s3.setting.EncryptionHandlers;
+import dev.kelpfs.s3.setting.FixedSettings;
 import dev.kelpfs.s3.setting.LockHandlers;
 import dev.kelpfs.s3.setting.PolicyHandlers;
 import dev.kelpfs.s3.setting.PublicAccessHandlers;
-import dev.kelpfs.s3.setting.FixedSettings;
 import dev.kelpfs.s3.setting.VersioningHandlers;
 import dev.kelpfs.s3.signature.Authenticator;
 import dev.kelpfs.s3.signature.FormSignatures;
@@ -131,12 +130,15 @@ public final class S3Server implements AutoCloseable {
     public static S3Server start(S3Config config, LocalFiles files, ServerEnvironment environment) throws IOException {
         LocalFiles stored = config.options().encryptsData() ? files.withEncryption() : files;
         FileTree tree = wrap(new LocalFileTree(stored), config);
-        StoredIdentities identities = StoredIdentities.open(tree, config.identities(), environment.clock(), environment.random());
+        StoredIdentities identities =
+                StoredIdentities.open(tree, config.identities(), environment.clock(), environment.random());
         return new S3Server(
                 Server.start("S3 gateway", config.server(), environment, server -> {
-                    BucketSizes.register(environment.metrics(), server.channels(), files.masters(), environment.ticker());
+                    BucketSizes.register(
+                            environment.metrics(), server.channels(), files.masters(), environment.ticker());
                     wire(server, config, tree, identities, Optional.of(files), files.readiness());
-                }), identities);
+                }),
+                identities);
     }
 
     /**
@@ -145,29 +147,46 @@ public final class S3Server implements AutoCloseable {
      * @param filers filers that serve the same namespace; the first to respond is used
      * @throws IOException if no filer responds, a port cannot be bound or the identities cannot be read
      */
-    public static S3Server start(S3Config config, List<ServerAddress> filers, ServerEnvironment environment) throws IOException {
+    public static S3Server start(S3Config config, List<ServerAddress> filers, ServerEnvironment environment)
+            throws IOException {
         ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
-        ClientTls tls = new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
+        ClientTls tls =
+                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
         FilerClientOptions options = FilerClientOptions.of(filers).withTls(tls).forServer();
         // The keys are only available once the server is created, which in turn needs the file tree.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
                 config.options().encryptsData() ? options.withEncryptedData() : options,
-                id -> requireNonNull(keys.get()).map(key -> key.sign(id.toString())).orElse(""));
+                id -> requireNonNull(keys.get())
+                        .map(key -> key.sign(id.toString()))
+                        .orElse(""));
         FileTree tree = wrap(remote, config);
         try {
-            StoredIdentities identities = StoredIdentities.open(tree, config.identities(), environment.clock(), environment.random());
-            return new S3Server(Server.start("S3 gateway", config.server(), environment, server -> {
-                keys.set(Optional.of(server.access().volumeReads()));
-                server.onReload(() -> calls.replaceBy(server.access().calls()));
-                server.addPart(remote);
-                BucketSizes.register(environment.metrics(), server.channels(), remote.masters(), environment.ticker());
-                KelpClient probeClient = server.addPart(KelpClient.connect(ClientOptions.of(remote.masters()).withSingleAttempt().withTls(tls)));
-                wire(server, config, tree, identities, Optional.empty(),
-                        new ClusterReadiness(probeClient, server.channels(), environment.ticker()));
-                ClientOptions masters = ClientOptions.of(remote.masters()).withTls(tls);
-                server.addPart(ClusterVolumeMap.follow(masters, "s3", server.address().withBothPorts(), server.channels()));
-            }), identities);
+            StoredIdentities identities =
+                    StoredIdentities.open(tree, config.identities(), environment.clock(), environment.random());
+            return new S3Server(
+                    Server.start("S3 gateway", config.server(), environment, server -> {
+                        keys.set(Optional.of(server.access().volumeReads()));
+                        server.onReload(() -> calls.replaceBy(server.access().calls()));
+                        server.addPart(remote);
+                        BucketSizes.register(
+                                environment.metrics(), server.channels(), remote.masters(), environment.ticker());
+                        KelpClient probeClient = server.addPart(KelpClient.connect(ClientOptions.of(remote.masters())
+                                .withSingleAttempt()
+                                .withTls(tls)));
+                        wire(
+                                server,
+                                config,
+                                tree,
+                                identities,
+                                Optional.empty(),
+                                new ClusterReadiness(probeClient, server.channels(), environment.ticker()));
+                        ClientOptions masters =
+                                ClientOptions.of(remote.masters()).withTls(tls);
+                        server.addPart(ClusterVolumeMap.follow(
+                                masters, "s3", server.address().withBothPorts(), server.channels()));
+                    }),
+                    identities);
         } catch (IOException | RuntimeException failed) {
             remote.close();
             throw failed;
@@ -188,53 +207,94 @@ public final class S3Server implements AutoCloseable {
      * @param readiness returns the reason why no object data can be served, or empty if some can
      */
     private static void wire(
-            ServerBuilder server, S3Config config, FileTree files, StoredIdentities identities, Optional<LocalFiles> localFiles,
+            ServerBuilder server,
+            S3Config config,
+            FileTree files,
+            StoredIdentities identities,
+            Optional<LocalFiles> localFiles,
             Supplier<Optional<String>> readiness)
             throws IOException {
-        ObjectTree tree = new ObjectTree(files, server.environment().clock(), server.environment().random());
+        ObjectTree tree = new ObjectTree(
+                files, server.environment().clock(), server.environment().random());
         Authenticator authenticator = new Authenticator(
-                new CurrentKeys(identities), server.environment().clock(),
+                new CurrentKeys(identities),
+                server.environment().clock(),
                 new SignedTargets(config.options().signedHost(), config.hosts(), name -> isBucket(tree, name)));
-        Optional<KeyManagement> keys = config.encryption().service()
-                .map(service -> server.addPart(KeyManagement.start(service, server.environment().ticker())));
+        Optional<KeyManagement> keys = config.encryption()
+                .service()
+                .map(service -> server.addPart(
+                        KeyManagement.start(service, server.environment().ticker())));
         Encryption encryption = new Encryption(
-                files, config.encryption(), keys, server.environment().clock(), server.environment().random());
+                files,
+                config.encryption(),
+                keys,
+                server.environment().clock(),
+                server.environment().random());
         Authorizer access = new Authorizer(
                 tree, server.environment().clock(), request -> isSecure(request, config.https()), identities);
         BucketSettings settings = new BucketSettings(tree);
         Topics topics = new Topics(files, identities, server.environment().clock());
         RequestLimits limits = RequestLimits.open(files);
-        Optional<AuditLog> audit = config.audit().map(auditSettings -> server.addPart(AuditTargets.start(
-                auditSettings, server.environment().disk(), server.environment().clock(), config.server().ip())));
+        Optional<AuditLog> audit = config.audit()
+                .map(auditSettings -> server.addPart(AuditTargets.start(
+                        auditSettings,
+                        server.environment().disk(),
+                        server.environment().clock(),
+                        config.server().ip())));
         AccessLogs accessLogs = server.addPart(AccessLogs.start(
-                tree, new UploadAttributes(tree, new AclRequests(identities), server.environment().clock()), encryption,
-                server.environment().clock(), server.environment().ticker(), server.environment().random()));
-        Monitor monitor = new Monitor(server.environment().metrics(), server.environment().ticker(), audit,
-                List.of(accessLogs, server.addPart(RejectedRequests.start(files, server.environment().clock()))));
+                tree,
+                new UploadAttributes(
+                        tree, new AclRequests(identities), server.environment().clock()),
+                encryption,
+                server.environment().clock(),
+                server.environment().ticker(),
+                server.environment().random()));
+        Monitor monitor = new Monitor(
+                server.environment().metrics(),
+                server.environment().ticker(),
+                audit,
+                List.of(
+                        accessLogs,
+                        server.addPart(RejectedRequests.start(
+                                files, server.environment().clock()))));
         CorsHandlers cors = new CorsHandlers(settings, config.options().allowedOrigins());
         server.addPart(LifecycleRun.start(
-                tree, server.environment().clock(), server.environment().ticker(), config.options().lifecycleDay()));
+                tree,
+                server.environment().clock(),
+                server.environment().ticker(),
+                config.options().lifecycleDay()));
         BucketHandlers buckets = new BucketHandlers(
                 tree, identities, server.environment().clock(), config.options().deletesFullBuckets());
-        Map<S3Operation, S3Handler> handlers = new EnumMap<>(
-                objectHandlers(tree, identities, buckets, access, encryption, server.environment()));
+        Map<S3Operation, S3Handler> handlers =
+                new EnumMap<>(objectHandlers(tree, identities, buckets, access, encryption, server.environment()));
         handlers.putAll(settingHandlers(tree, settings, cors, identities, topics, config.events()));
         handlers.putAll(versionHandlers(tree, settings, server.environment()));
         handlers.putAll(unchangedSettings(new FixedSettings(settings)));
         handlers.putAll(new EncryptionHandlers(settings, encryption).all());
-        NotificationStreams streams = new NotificationStreams(settings, files, server.environment().ticker());
+        NotificationStreams streams =
+                new NotificationStreams(settings, files, server.environment().ticker());
         handlers.put(S3Operation.LISTEN_BUCKET_NOTIFICATION, streams::listen);
         S3Gateway.Services services = new S3Gateway.Services(
-                config.hosts(), limits, new UploadLimits(config.options().transfers()),
-                new LongRequests(config.options().transfers().keepAliveInterval(), new S3Errors(server.requestIds(), config.hosts())),
-                server.requestIds(), monitor, config.options().createsBuckets() ? buckets::createIfMissing : (bucket, owner) -> { }, tree,
+                config.hosts(),
+                limits,
+                new UploadLimits(config.options().transfers()),
+                new LongRequests(
+                        config.options().transfers().keepAliveInterval(),
+                        new S3Errors(server.requestIds(), config.hosts())),
+                server.requestIds(),
+                monitor,
+                config.options().createsBuckets() ? buckets::createIfMissing : (bucket, owner) -> {},
+                tree,
                 iamCalls(config, files, identities, authenticator, access, topics, server.environment()));
-        server.addPart(identities.uses().startFlushing(server.address().http(), server.environment().ticker()));
+        server.addPart(identities
+                .uses()
+                .startFlushing(server.address().http(), server.environment().ticker()));
         S3Gateway gateway = new S3Gateway(identities, services, authenticator, access, cors, handlers);
-        Optional<SmallRequests.Memory> memory = localFiles.flatMap(local -> local.local()
-                .map(volumes -> new SmallRequests.Memory(local, volumes, config.hosts(), tree)));
+        Optional<SmallRequests.Memory> memory = localFiles.flatMap(
+                local -> local.local().map(volumes -> new SmallRequests.Memory(local, volumes, config.hosts(), tree)));
         BlockingHandler all = new MinioPaths(tree, config.hosts(), request -> ready(files, readiness), gateway);
-        Routes.Builder routes = Routes.builder().fallback(new SmallRequests(all, limits, config.options().proxies(), memory));
+        Routes.Builder routes = Routes.builder()
+                .fallback(new SmallRequests(all, limits, config.options().proxies(), memory));
         HEALTH.forEach(path -> routes.get(path, exchange -> exchange.respond(Response.of(200))));
         routes.get("/readyz", EventLoopHandler.blocking(request -> ready(files, readiness)));
         for (String bucket : config.buckets()) buckets.createIfMissing(bucket);
@@ -242,7 +302,11 @@ public final class S3Server implements AutoCloseable {
         // Closed before the listeners, which wait for responses to finish.
         server.addPart(streams);
         // The server's address is known from this point.
-        server.addPart(Deliveries.start(files, config.events(), server.address().http(), server.environment().ticker()));
+        server.addPart(Deliveries.start(
+                files,
+                config.events(),
+                server.address().http(),
+                server.environment().ticker()));
     }
 
     /** Handles a readiness probe. Nothing can be served without a filer and the cluster's data. */
@@ -266,33 +330,52 @@ public final class S3Server implements AutoCloseable {
     }
 
     private static Optional<IamCalls> iamCalls(
-            S3Config config, FileTree files, StoredIdentities identities, Authenticator authenticator, Authorizer access, Topics topics,
+            S3Config config,
+            FileTree files,
+            StoredIdentities identities,
+            Authenticator authenticator,
+            Authorizer access,
+            Topics topics,
             ServerEnvironment environment) {
         IamApi.Access iamAccess = config.options().iam();
         if (iamAccess == IamApi.Access.NONE) return Optional.empty();
-        IamApi api = new IamApi(files, identities, environment.clock(), environment.random(), iamAccess == IamApi.Access.READS,
-                S3Operation::kindOf, new ProviderTokens(WebDocuments.online(), environment.clock()));
+        IamApi api = new IamApi(
+                files,
+                identities,
+                environment.clock(),
+                environment.random(),
+                iamAccess == IamApi.Access.READS,
+                S3Operation::kindOf,
+                new ProviderTokens(WebDocuments.online(), environment.clock()));
         return Optional.of(new IamCalls(api, new TopicCalls(topics), authenticator, access, environment.clock()));
     }
 
     private static boolean isSecure(Request request, Optional<S3Config.Https> https) {
-        return BucketHosts.forwarded(request, "x-forwarded-proto").map("https"::equalsIgnoreCase).orElseGet(() -> https
-                .filter(own -> own.port() == 0 || own.port() == request.localAddress().getPort()).isPresent());
+        return BucketHosts.forwarded(request, "x-forwarded-proto")
+                .map("https"::equalsIgnoreCase)
+                .orElseGet(() -> https.filter(own -> own.port() == 0
+                                || own.port() == request.localAddress().getPort())
+                        .isPresent());
     }
 
-    private static void listen(ServerBuilder server, S3Config config, RequestObserver observer, Routes routes) throws IOException {
+    private static void listen(ServerBuilder server, S3Config config, RequestObserver observer, Routes routes)
+            throws IOException {
         Optional<S3Config.Https> https = config.https();
-        HttpTimeouts timeouts = HttpTimeouts.defaults().withIdle(config.options().transfers().idle());
+        HttpTimeouts timeouts =
+                HttpTimeouts.defaults().withIdle(config.options().transfers().idle());
         UnaryOperator<HttpServerOptions> common = options -> options.withTimeouts(timeouts)
-                .withErrors(new S3Errors(server.requestIds(), config.hosts())).withObserver(observer)
+                .withErrors(new S3Errors(server.requestIds(), config.hosts()))
+                .withObserver(observer)
                 // Mutations are signed, so cross-site pages cannot forge them on behalf of their visitors.
                 .withAllowedOrigins(origin -> true);
         if (https.isEmpty()) {
             server.http(routes, common);
         } else {
-            Optional<Tls> tls = server.addPart(
-                    CertificateRefresh.start(https.get().settings(), "s3", server.environment().ticker())).server();
-            UnaryOperator<HttpServerOptions> secure = options -> common.apply(options).withTls(tls);
+            Optional<Tls> tls = server.addPart(CertificateRefresh.start(
+                            https.get().settings(), "s3", server.environment().ticker()))
+                    .server();
+            UnaryOperator<HttpServerOptions> secure =
+                    options -> common.apply(options).withTls(tls);
             if (https.get().port() != 0) server.http("https", https.get().port(), routes, secure);
             server.http(routes, https.get().port() == 0 ? secure : common);
         }
@@ -300,7 +383,11 @@ public final class S3Server implements AutoCloseable {
     }
 
     private static Map<S3Operation, S3Handler> settingHandlers(
-            ObjectTree tree, BucketSettings settings, CorsHandlers cors, StoredIdentities identities, Topics topics,
+            ObjectTree tree,
+            BucketSettings settings,
+            CorsHandlers cors,
+            StoredIdentities identities,
+            Topics topics,
             EventTargets events) {
         AclHandlers acls = new AclHandlers(settings, tree, new AclRequests(identities));
         PolicyHandlers policies = new PolicyHandlers(settings);
@@ -339,7 +426,8 @@ public final class S3Server implements AutoCloseable {
                 entry(S3Operation.DELETE_BUCKET_TAGGING, tags::delete));
     }
 
-    private static Map<S3Operation, S3Handler> versionHandlers(ObjectTree tree, BucketSettings settings, ServerEnvironment environment) {
+    private static Map<S3Operation, S3Handler> versionHandlers(
+            ObjectTree tree, BucketSettings settings, ServerEnvironment environment) {
         VersioningHandlers versioning = new VersioningHandlers(settings);
         LockHandlers locks = new LockHandlers(settings, tree, environment.clock());
         DeleteHandler deletion = new DeleteHandler(tree, environment.clock());
@@ -366,13 +454,19 @@ public final class S3Server implements AutoCloseable {
                 entry(S3Operation.GET_BUCKET_ANALYTICS, settings.emptyList("ListBucketAnalyticsConfigurationResult")),
                 entry(S3Operation.GET_BUCKET_INVENTORY, settings.emptyList("ListInventoryConfigurationsResult")),
                 entry(S3Operation.GET_BUCKET_METRICS, settings.emptyList("ListMetricsConfigurationsResult")),
-                entry(S3Operation.GET_BUCKET_INTELLIGENT_TIERING, settings.emptyList("ListBucketIntelligentTieringConfigurationsOutput")),
+                entry(
+                        S3Operation.GET_BUCKET_INTELLIGENT_TIERING,
+                        settings.emptyList("ListBucketIntelligentTieringConfigurationsOutput")),
                 entry(S3Operation.GET_REQUEST_PAYMENT, settings::payer),
                 entry(S3Operation.PUT_REQUEST_PAYMENT, settings::putPayer));
     }
 
     private static Map<S3Operation, S3Handler> objectHandlers(
-            ObjectTree tree, StoredIdentities identities, BucketHandlers buckets, Authorizer access, Encryption encryption,
+            ObjectTree tree,
+            StoredIdentities identities,
+            BucketHandlers buckets,
+            Authorizer access,
+            Encryption encryption,
             ServerEnvironment environment) {
         AclRequests acls = new AclRequests(identities);
         UploadAttributes attributes = new UploadAttributes(tree, acls, environment.clock());
@@ -382,8 +476,8 @@ public final class S3Server implements AutoCloseable {
         ExpirationHeader expiration = new ExpirationHeader(tree);
         TagHandlers tags = new TagHandlers(tree);
         PartWriter parts = new PartWriter(tree, environment.clock(), encryption);
-        MultipartHandlers uploads = new MultipartHandlers(
-                tree, parts, attributes, encryption, environment.clock(), environment.random());
+        MultipartHandlers uploads =
+                new MultipartHandlers(tree, parts, attributes, encryption, environment.clock(), environment.random());
         UploadListings uploadListings = new UploadListings(tree, acls);
         return Map.ofEntries(
                 entry(S3Operation.LIST_BUCKETS, buckets::list),
@@ -400,24 +494,35 @@ public final class S3Server implements AutoCloseable {
                 entry(S3Operation.GET_OBJECT_TAGGING, tags::get),
                 entry(S3Operation.PUT_OBJECT_TAGGING, tags::put),
                 entry(S3Operation.DELETE_OBJECT_TAGGING, tags::delete),
-                entry(S3Operation.COPY_OBJECT, expiration.addTo(new CopyHandler(tree, writer, attributes, encryption)::handle)),
+                entry(
+                        S3Operation.COPY_OBJECT,
+                        expiration.addTo(new CopyHandler(tree, writer, attributes, encryption)::handle)),
                 entry(S3Operation.RENAME_OBJECT, new RenameHandler(tree)::handle),
                 entry(S3Operation.RESTORE_OBJECT, new RestoreHandler(tree)::handle),
-                entry(S3Operation.POST_OBJECT, new FormUpload(
-                        writer, attributes, new FormSignatures(new CurrentKeys(identities)), access, environment.clock(), tree,
-                        encryption)::handle),
+                entry(
+                        S3Operation.POST_OBJECT,
+                        new FormUpload(
+                                writer,
+                                attributes,
+                                new FormSignatures(new CurrentKeys(identities)),
+                                access,
+                                environment.clock(),
+                                tree,
+                                encryption)::handle),
                 entry(S3Operation.CREATE_MULTIPART_UPLOAD, uploads::create),
                 entry(S3Operation.UPLOAD_PART, uploads::uploadPart),
                 entry(S3Operation.UPLOAD_PART_COPY, new PartCopy(tree, parts, encryption)::handle),
                 entry(S3Operation.ABORT_MULTIPART_UPLOAD, uploads::abort),
-                entry(S3Operation.COMPLETE_MULTIPART_UPLOAD,
+                entry(
+                        S3Operation.COMPLETE_MULTIPART_UPLOAD,
                         expiration.addTo(new Completion(tree, environment.clock(), access::isSecure)::handle)),
                 entry(S3Operation.LIST_PARTS, uploadListings::parts),
                 entry(S3Operation.LIST_MULTIPART_UPLOADS, uploadListings::uploads));
     }
 
     /** Adds a request ID to responses that lack one, and finishes per-request accounting. */
-    private record RequestObserver(RequestIds ids, RequestLimits limits, AccessLogs accessLogs) implements ExchangeObserver {
+    private record RequestObserver(RequestIds ids, RequestLimits limits, AccessLogs accessLogs)
+            implements ExchangeObserver {
         @Override
         public void responding(Request request, Response response) {
             if (response.header(S3Gateway.REQUEST_ID).isEmpty()) response.header(S3Gateway.REQUEST_ID, ids.next());

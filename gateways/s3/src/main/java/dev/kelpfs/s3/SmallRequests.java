@@ -40,7 +40,9 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         Optional<MemoryReads> reads(Request request) throws IOException {
             try {
                 ObjectAddress address = hosts.target(request);
-                boolean isValid = address.hasKey() && address.hasBucket() && !address.bucket().startsWith(".");
+                boolean isValid = address.hasKey()
+                        && address.hasBucket()
+                        && !address.bucket().startsWith(".");
                 if (!isValid) return Optional.empty();
                 EntryPath path = objects.path(address);
                 return files.findNow(path).map(entry -> new MemoryReads(path, entry));
@@ -61,7 +63,9 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         }
         long bytes = request.contentLength();
         // A client waiting for 100 Continue must be rejected before it sends its body.
-        boolean isCollected = bytes > 0 && bytes <= MAX_BUFFERED_BYTES && !request.headers().contains(HttpHeaderNames.EXPECT)
+        boolean isCollected = bytes > 0
+                && bytes <= MAX_BUFFERED_BYTES
+                && !request.headers().contains(HttpHeaderNames.EXPECT)
                 && !exchange.shouldStreamRequest();
         if (isCollected) exchange.collect(MAX_BUFFERED_BYTES, _ -> handleCollected(exchange));
         else exchange.offload(gateway);
@@ -86,7 +90,8 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
     private static boolean isPlainRead(Request request) {
         String query = request.rawQuery();
         // The Go and JavaScript SDKs add the operation name to the query.
-        boolean isSimple = query.isEmpty() || query.equals("x-id=GetObject")
+        boolean isSimple = query.isEmpty()
+                || query.equals("x-id=GetObject")
                 || (query.startsWith("X-Amz-") && !query.contains("partNumber") && !query.contains("x-amz-"));
         return isSimple && request.method().equals(HttpMethod.GET) && request.contentLength() == 0;
     }
@@ -101,7 +106,12 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         }
         Optional<SmallFile> file = response.status() == OK ? reads.file() : Optional.empty();
         if (file.isEmpty()) exchange.respond(response);
-        else volumes.read(exchange, file.get().id(), data -> with(response, data, file.get().bytes()), _ -> response);
+        else
+            volumes.read(
+                    exchange,
+                    file.get().id(),
+                    data -> with(response, data, file.get().bytes()),
+                    _ -> response);
         return true;
     }
 

@@ -18,7 +18,7 @@ final class UploadLimits {
     private final InFlightLimiter uploads;
 
     UploadLimits(S3Config.Transfers limits) {
-        uploads = new InFlightLimiter(limits.uploadBytes(), limits.uploads(), MAX_WAIT, () -> { });
+        uploads = new InFlightLimiter(limits.uploadBytes(), limits.uploads(), MAX_WAIT, () -> {});
     }
 
     /**

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.Identities;
+import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.files.FileAccess;
 import dev.kelpfs.identity.files.FileAccess.Caller;
 import dev.kelpfs.identity.files.FileAccess.Use;
-import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.protocol.CallParameters;
 import dev.kelpfs.identity.stored.IamAccount;
 import dev.kelpfs.identity.stored.IamFiles;
@@ -86,29 +86,45 @@ class AccountIT {
 
     /** Creates an account the way the {@code s3.account.create} shell command does. */
     private static AwsCredentials account(String number) throws IOException {
-        return storeUser(dev.kelpfs.wire.iam.Identity.newBuilder().setName(number + "::root").setAccount(Account.newBuilder().setId(number)));
+        return storeUser(dev.kelpfs.wire.iam.Identity.newBuilder()
+                .setName(number + "::root")
+                .setAccount(Account.newBuilder().setId(number)));
     }
 
     /** Stores a user with an access key directly, as tools that bypass the IAM API do. */
     private static AwsCredentials storeUser(dev.kelpfs.wire.iam.Identity.Builder user) throws IOException {
-        Credential key = Credential.newBuilder().setAccessKey("AKIA" + user.getName().replace(":", ""))
-                .setSecretKey("secret-" + user.getName()).setStatus("Active").build();
+        Credential key = Credential.newBuilder()
+                .setAccessKey("AKIA" + user.getName().replace(":", ""))
+                .setSecretKey("secret-" + user.getName())
+                .setStatus("Active")
+                .build();
         new IamFiles(cluster.files(), InstantSource.system()).change(transaction -> {
-            transaction.put(RecordKind.USERS, new StoredRecord<>(
-                    user.getName(), user.addCredentials(key).build(), IamDetails.getDefaultInstance()));
+            transaction.put(
+                    RecordKind.USERS,
+                    new StoredRecord<>(
+                            user.getName(), user.addCredentials(key).build(), IamDetails.getDefaultInstance()));
             return user;
         });
         return AwsBasicCredentials.create(key.getAccessKey(), key.getSecretKey());
     }
 
     private static S3Client s3(AwsCredentials keys) {
-        return S3Client.builder().endpointOverride(cluster.url()).forcePathStyle(true).region(Region.US_EAST_1)
-                .credentialsProvider(StaticCredentialsProvider.create(keys)).httpClient(UrlConnectionHttpClient.create()).build();
+        return S3Client.builder()
+                .endpointOverride(cluster.url())
+                .forcePathStyle(true)
+                .region(Region.US_EAST_1)
+                .credentialsProvider(StaticCredentialsProvider.create(keys))
+                .httpClient(UrlConnectionHttpClient.create())
+                .build();
     }
 
     private static IamClient iam(AwsCredentials keys) {
-        return IamClient.builder().endpointOverride(cluster.url()).region(Region.AWS_GLOBAL)
-                .credentialsProvider(StaticCredentialsProvider.create(keys)).httpClient(UrlConnectionHttpClient.create()).build();
+        return IamClient.builder()
+                .endpointOverride(cluster.url())
+                .region(Region.AWS_GLOBAL)
+                .credentialsProvider(StaticCredentialsProvider.create(keys))
+                .httpClient(UrlConnectionHttpClient.create())
+                .build();
     }
 
     private static AwsCredentials newUser(IamClient iam, String name) {
@@ -133,20 +149,34 @@ class AccountIT {
 
     @Test
     void accountsSeeOnlyTheirOwnUsers() throws Exception {
-        try (IamClient own = iam(first); IamClient other = iam(second); IamClient common = iam(operator)) {
+        try (IamClient own = iam(first);
+                IamClient other = iam(second);
+                IamClient common = iam(operator)) {
             assertThat(own.getUser().user().arn()).isEqualTo("arn:aws:iam::" + FIRST + ":root");
             newUser(own, "anna");
             newUser(other, "anna");
-            assertThat(own.getUser(request -> request.userName("anna")).user().arn()).isEqualTo("arn:aws:iam::" + FIRST + ":user/anna");
-            assertThat(other.listUsers().users()).extracting(User::arn).containsExactly("arn:aws:iam::" + SECOND + ":user/anna");
-            assertThat(common.listUsers().users()).extracting(User::userName).contains("admin").doesNotContain("anna");
+            assertThat(own.getUser(request -> request.userName("anna")).user().arn())
+                    .isEqualTo("arn:aws:iam::" + FIRST + ":user/anna");
+            assertThat(other.listUsers().users())
+                    .extracting(User::arn)
+                    .containsExactly("arn:aws:iam::" + SECOND + ":user/anna");
+            assertThat(common.listUsers().users())
+                    .extracting(User::userName)
+                    .contains("admin")
+                    .doesNotContain("anna");
 
-            String policy = own.createPolicy(request -> request.policyName("p").policyDocument(ALLOW_ALL)).policy().arn();
-            assertThat(outcome(() -> other.getPolicy(request -> request.policyArn(policy)))).isEqualTo("ValidationError");
-            assertThat(outcome(() -> common.getPolicy(request -> request.policyArn("arn:aws:iam::000000000000:policy/" + FIRST + ":p"))))
-                    .as("the policy's file name in the shared store").isEqualTo("ValidationError");
-            assertThatThrownBy(() -> other.simulatePrincipalPolicy(request -> request
-                    .policySourceArn("arn:aws:iam::" + FIRST + ":user/anna").actionNames("s3:GetObject")))
+            String policy = own.createPolicy(request -> request.policyName("p").policyDocument(ALLOW_ALL))
+                    .policy()
+                    .arn();
+            assertThat(outcome(() -> other.getPolicy(request -> request.policyArn(policy))))
+                    .isEqualTo("ValidationError");
+            assertThat(outcome(() -> common.getPolicy(
+                            request -> request.policyArn("arn:aws:iam::000000000000:policy/" + FIRST + ":p"))))
+                    .as("the policy's file name in the shared store")
+                    .isEqualTo("ValidationError");
+            assertThatThrownBy(() -> other.simulatePrincipalPolicy(
+                            request -> request.policySourceArn("arn:aws:iam::" + FIRST + ":user/anna")
+                                    .actionNames("s3:GetObject")))
                     .isInstanceOf(NoSuchEntityException.class);
             assertThatThrownBy(() -> other.getAccessKeyLastUsed(request -> request.accessKeyId(first.accessKeyId())))
                     .isInstanceOf(NoSuchEntityException.class);
@@ -157,7 +187,10 @@ class AccountIT {
     void listsAccountAuthorizationDetails() throws Exception {
         try (IamClient own = iam(account("333333333333"))) {
             newUser(own, "dora");
-            String arn = own.createPolicy(request -> request.policyName("shared").policyDocument(ALLOW_ALL)).policy().arn();
+            String arn = own.createPolicy(
+                            request -> request.policyName("shared").policyDocument(ALLOW_ALL))
+                    .policy()
+                    .arn();
             own.createGroup(request -> request.groupName("team"));
             own.attachGroupPolicy(request -> request.groupName("team").policyArn(arn));
             own.addUserToGroup(request -> request.groupName("team").userName("dora"));
@@ -167,9 +200,13 @@ class AccountIT {
             var all = own.getAccountAuthorizationDetails();
             UserDetail dora = all.userDetailList().getFirst();
             assertThat(dora.groupList()).containsExactly("team");
-            assertThat(dora.userPolicyList()).extracting(PolicyDetail::policyName).containsExactly("all");
-            assertThat(URLDecoder.decode(dora.userPolicyList().getFirst().policyDocument(), StandardCharsets.UTF_8)).contains("Allow");
-            assertThat(all.groupDetailList().getFirst().attachedManagedPolicies()).extracting(AttachedPolicy::policyArn)
+            assertThat(dora.userPolicyList())
+                    .extracting(PolicyDetail::policyName)
+                    .containsExactly("all");
+            assertThat(URLDecoder.decode(dora.userPolicyList().getFirst().policyDocument(), StandardCharsets.UTF_8))
+                    .contains("Allow");
+            assertThat(all.groupDetailList().getFirst().attachedManagedPolicies())
+                    .extracting(AttachedPolicy::policyArn)
                     .containsExactly(arn);
             assertThat(all.roleDetailList()).extracting(RoleDetail::roleName).containsExactly("writer");
             ManagedPolicyDetail shared = all.policies().getFirst();
@@ -177,24 +214,40 @@ class AccountIT {
             assertThat(shared.attachmentCount()).isEqualTo(1);
             assertThat(shared.policyVersionList().getFirst().document()).contains("Allow");
 
-            var pages = own.getAccountAuthorizationDetailsPaginator(request -> request.maxItems(1)
-                    .filter(EntityType.USER, EntityType.ROLE, EntityType.LOCAL_MANAGED_POLICY)).stream().toList();
-            assertThat(pages).hasSize(3).last().satisfies(last -> assertThat(last.policies()).hasSize(1));
+            var pages = own
+                    .getAccountAuthorizationDetailsPaginator(request -> request.maxItems(1)
+                            .filter(EntityType.USER, EntityType.ROLE, EntityType.LOCAL_MANAGED_POLICY))
+                    .stream()
+                    .toList();
+            assertThat(pages)
+                    .hasSize(3)
+                    .last()
+                    .satisfies(last -> assertThat(last.policies()).hasSize(1));
         }
     }
 
     @Test
     void crossAccountAccessRequiresBothPolicies() throws Exception {
-        try (IamClient users = iam(second); S3Client root = s3(first); S3Client operators = s3(operator)) {
+        try (IamClient users = iam(second);
+                S3Client root = s3(first);
+                S3Client operators = s3(operator)) {
             AwsCredentials ben = newUser(users, "ben");
             root.createBucket(request -> request.bucket("firsts"));
             operators.createBucket(request -> request.bucket("common"));
-            try (S3Client client = s3(ben); S3Client others = s3(second)) {
+            try (S3Client client = s3(ben);
+                    S3Client others = s3(second)) {
                 Supplier<String> list = () -> outcome(() -> client.listObjectsV2(request -> request.bucket("firsts")));
-                assertThat(List.of(list.get(), outcome(() -> others.listObjectsV2(request -> request.bucket("common")))))
-                        .as("an allow-all policy applies only to the caller's account").containsOnly("AccessDenied");
-                assertThat(others.listBuckets().buckets()).extracting(Bucket::name).doesNotContain("firsts", "common");
-                assertThat(root.listBuckets().buckets()).extracting(Bucket::name).contains("firsts").doesNotContain("common");
+                assertThat(List.of(
+                                list.get(), outcome(() -> others.listObjectsV2(request -> request.bucket("common")))))
+                        .as("an allow-all policy applies only to the caller's account")
+                        .containsOnly("AccessDenied");
+                assertThat(others.listBuckets().buckets())
+                        .extracting(Bucket::name)
+                        .doesNotContain("firsts", "common");
+                assertThat(root.listBuckets().buckets())
+                        .extracting(Bucket::name)
+                        .contains("firsts")
+                        .doesNotContain("common");
 
                 root.putBucketPolicy(request -> request.bucket("firsts").policy("""
                         {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": {"AWS": "arn:aws:iam::%s:root"},
@@ -203,7 +256,8 @@ class AccountIT {
                 users.deleteUserPolicy(request -> request.userName("ben").policyName("all"));
                 eventually(list, "AccessDenied");
                 assertThat(outcome(() -> operators.listObjectsV2(request -> request.bucket("firsts"))))
-                        .as("cluster operator").isEqualTo("OK");
+                        .as("cluster operator")
+                        .isEqualTo("OK");
             }
         }
     }
@@ -211,27 +265,40 @@ class AccountIT {
     /** A user without an account uses its name as the account id, which is what identifies owners. */
     @Test
     void userNamedAfterAccountIdIsNotAMember() throws Exception {
-        try (IamClient common = iam(operator); S3Client root = s3(first)) {
-            assertThat(outcome(() -> common.createUser(request -> request.userName(FIRST)))).isEqualTo("EntityAlreadyExists");
+        try (IamClient common = iam(operator);
+                S3Client root = s3(first)) {
+            assertThat(outcome(() -> common.createUser(request -> request.userName(FIRST))))
+                    .isEqualTo("EntityAlreadyExists");
             root.createBucket(request -> request.bucket("firsts-own"));
-            AwsCredentials key = storeUser(dev.kelpfs.wire.iam.Identity.newBuilder().setName(FIRST)
+            AwsCredentials key = storeUser(dev.kelpfs.wire.iam.Identity.newBuilder()
+                    .setName(FIRST)
                     .addPolicyNames("arn:aws:iam::aws:policy/AmazonS3FullAccess"));
             try (S3Client client = s3(key)) {
-                assertThat(outcome(() -> client.listObjectsV2(request -> request.bucket("firsts-own")))).isEqualTo("InvalidAccessKeyId");
+                assertThat(outcome(() -> client.listObjectsV2(request -> request.bucket("firsts-own"))))
+                        .isEqualTo("InvalidAccessKeyId");
             }
         }
     }
 
     @Test
     void anonymousGrantsExcludeAccountBuckets() throws Exception {
-        try (S3Client root = s3(first); S3Client operators = s3(operator); S3Client anonymous = S3Client.builder()
-                .endpointOverride(cluster.url()).forcePathStyle(true).region(Region.US_EAST_1)
-                .credentialsProvider(AnonymousCredentialsProvider.create()).httpClient(UrlConnectionHttpClient.create()).build()) {
+        try (S3Client root = s3(first);
+                S3Client operators = s3(operator);
+                S3Client anonymous = S3Client.builder()
+                        .endpointOverride(cluster.url())
+                        .forcePathStyle(true)
+                        .region(Region.US_EAST_1)
+                        .credentialsProvider(AnonymousCredentialsProvider.create())
+                        .httpClient(UrlConnectionHttpClient.create())
+                        .build()) {
             root.createBucket(request -> request.bucket("firsts-closed"));
             operators.createBucket(request -> request.bucket("commons-open"));
-            storeUser(dev.kelpfs.wire.iam.Identity.newBuilder().setName("anonymous").addActions("List"));
+            storeUser(dev.kelpfs.wire.iam.Identity.newBuilder()
+                    .setName("anonymous")
+                    .addActions("List"));
             eventually(() -> outcome(() -> anonymous.listObjectsV2(request -> request.bucket("commons-open"))), "OK");
-            assertThat(outcome(() -> anonymous.listObjectsV2(request -> request.bucket("firsts-closed")))).isEqualTo("AccessDenied");
+            assertThat(outcome(() -> anonymous.listObjectsV2(request -> request.bucket("firsts-closed"))))
+                    .isEqualTo("AccessDenied");
         }
     }
 
@@ -240,30 +307,40 @@ class AccountIT {
         TopicCalls topics = new TopicCalls(new Topics(cluster.files(), () -> Identities.NONE, InstantSource.system()));
         assertThat(createTopic(topics, "")).contains("arn:aws:sns:us-east-1:000000000000:photos");
         assertThat(createTopic(topics, "")).as("same topic").contains(":photos");
-        assertThatThrownBy(() -> createTopic(topics, ALLOW_ALL.replace("\"Action\"", "\"Principal\": \"*\", \"Action\"")))
+        assertThatThrownBy(
+                        () -> createTopic(topics, ALLOW_ALL.replace("\"Action\"", "\"Principal\": \"*\", \"Action\"")))
                 .hasMessageContaining("already exists with a different policy");
     }
 
     private static String createTopic(TopicCalls topics, String policy) throws IOException {
         CallParameters form = new CallParameters(
                 Map.of("Name", "photos", "Attributes.entry.1.key", "Policy", "Attributes.entry.1.value", policy));
-        return topics.respond(new TopicCalls.Call("CreateTopic", form, Identity.administrator("admin"), key -> List.of()), "1");
+        return topics.respond(
+                new TopicCalls.Call("CreateTopic", form, Identity.administrator("admin"), key -> List.of()), "1");
     }
 
     @Test
     void fileGatewaysRestrictAccountToOwnBuckets() throws Exception {
-        try (S3Client root = s3(first); S3Client other = s3(second); IamClient common = iam(operator)) {
+        try (S3Client root = s3(first);
+                S3Client other = s3(second);
+                IamClient common = iam(operator)) {
             root.createBucket(request -> request.bucket("files-first"));
             other.createBucket(request -> request.bucket("files-second"));
             AwsCredentials carl = newUser(common, "carl");
-            StoredIdentities all = StoredIdentities.open(cluster.files(), Identities.NONE, InstantSource.system(), new SecureRandom());
+            StoredIdentities all =
+                    StoredIdentities.open(cluster.files(), Identities.NONE, InstantSource.system(), new SecureRandom());
             FileAccess access = new FileAccess(cluster.files(), all, InstantSource.system());
             Caller ofFirst = caller(all, first);
-            assertThat(access.allows(ofFirst, Use.READ, EntryPath.parse("/buckets/files-first/a"))).isTrue();
-            assertThat(access.allows(ofFirst, Use.READ, EntryPath.parse("/buckets/files-second/a"))).isFalse();
-            assertThat(access.allows(ofFirst, Use.READ, EntryPath.parse("/home/a"))).as("outside the buckets directory").isFalse();
+            assertThat(access.allows(ofFirst, Use.READ, EntryPath.parse("/buckets/files-first/a")))
+                    .isTrue();
+            assertThat(access.allows(ofFirst, Use.READ, EntryPath.parse("/buckets/files-second/a")))
+                    .isFalse();
+            assertThat(access.allows(ofFirst, Use.READ, EntryPath.parse("/home/a")))
+                    .as("outside the buckets directory")
+                    .isFalse();
             assertThat(access.allows(caller(all, carl), Use.READ, EntryPath.parse("/buckets/files-first/a")))
-                    .as("default-account user with an allow-all policy").isFalse();
+                    .as("default-account user with an allow-all policy")
+                    .isFalse();
         }
     }
 
@@ -272,25 +349,38 @@ class AccountIT {
     void enforcesPerAccountLimits() throws Exception {
         IamAccount account = IamAccount.separate("333333333333");
         account.requireWithinQuota("user", IamAccount.MAX_RECORDS - 1);
-        assertThatThrownBy(() -> account.requireWithinQuota("user", IamAccount.MAX_RECORDS)).hasMessageContaining("at most 5000 user records");
+        assertThatThrownBy(() -> account.requireWithinQuota("user", IamAccount.MAX_RECORDS))
+                .hasMessageContaining("at most 5000 user records");
         IamAccount.COMMON.requireWithinQuota("user", IamAccount.MAX_RECORDS);
         IamFiles files = new IamFiles(cluster.files(), InstantSource.system(), account);
         assertThatThrownBy(() -> files.change(transaction -> {
-            InlinePolicies.OF_USERS.put(transaction, "anna", Map.of("long", "{\"a\": \"" + "x".repeat(1 << 20) + "\"}"));
-            return transaction;
-        })).hasMessageContaining("the account's inline policies exceed");
+                    InlinePolicies.OF_USERS.put(
+                            transaction, "anna", Map.of("long", "{\"a\": \"" + "x".repeat(1 << 20) + "\"}"));
+                    return transaction;
+                }))
+                .hasMessageContaining("the account's inline policies exceed");
     }
 
     /** Deleting or copying the buckets directory as a whole would bypass per-bucket permissions. */
     @Test
     void onlyAdministratorsAccessBucketsDirectoryRecursively() throws Exception {
-        AwsCredentials writer = storeUser(dev.kelpfs.wire.iam.Identity.newBuilder().setName("wanda").addActions("Read").addActions("Write"));
-        StoredIdentities all = StoredIdentities.open(cluster.files(), Identities.NONE, InstantSource.system(), new SecureRandom());
+        AwsCredentials writer = storeUser(dev.kelpfs.wire.iam.Identity.newBuilder()
+                .setName("wanda")
+                .addActions("Read")
+                .addActions("Write"));
+        StoredIdentities all =
+                StoredIdentities.open(cluster.files(), Identities.NONE, InstantSource.system(), new SecureRandom());
         FileAccess access = new FileAccess(cluster.files(), all, InstantSource.system());
         for (Use use : List.of(Use.READ, Use.DELETE)) {
-            assertThat(access.allowsTree(caller(all, writer), use, EntryPath.parse("/buckets"))).as("%s", use).isFalse();
-            assertThat(access.allowsTree(caller(all, writer), use, EntryPath.parse("/home"))).as("%s", use).isTrue();
-            assertThat(access.allowsTree(caller(all, operator), use, EntryPath.parse("/buckets"))).as("%s", use).isTrue();
+            assertThat(access.allowsTree(caller(all, writer), use, EntryPath.parse("/buckets")))
+                    .as("%s", use)
+                    .isFalse();
+            assertThat(access.allowsTree(caller(all, writer), use, EntryPath.parse("/home")))
+                    .as("%s", use)
+                    .isTrue();
+            assertThat(access.allowsTree(caller(all, operator), use, EntryPath.parse("/buckets")))
+                    .as("%s", use)
+                    .isTrue();
         }
     }
 

@@ -45,21 +45,28 @@ class LongRequestsTest {
      */
     private String respond(Callable<Response> operation) throws Exception {
         LongRequests requests = new LongRequests(Duration.ofMillis(1), new S3Errors(IDS, BucketHosts.NONE));
-        Routes routes = Routes.builder().fallback(EventLoopHandler.blocking(request -> {
-            EarlyResponse early = EarlyResponse.possible();
-            return requests.run(request, early, () -> {
-                early.allow(head -> head.header("x-amz-copy-source-version-id", "7"));
-                paddingReceived.await();
-                return operation.call();
-            });
-        })).build();
-        HttpServerOptions options = HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        Routes routes = Routes.builder()
+                .fallback(EventLoopHandler.blocking(request -> {
+                    EarlyResponse early = EarlyResponse.possible();
+                    return requests.run(request, early, () -> {
+                        early.allow(head -> head.header("x-amz-copy-source-version-id", "7"));
+                        paddingReceived.await();
+                        return operation.call();
+                    });
+                }))
+                .build();
+        HttpServerOptions options =
+                HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         try (HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
-                HttpServer server = HttpServer.start(runtime, options, routes); HttpClient client = HttpClient.newHttpClient()) {
+                HttpServer server = HttpServer.start(runtime, options, routes);
+                HttpClient client = HttpClient.newHttpClient()) {
             HttpResponse<InputStream> response = client.send(
-                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/b/k")).build(), BodyHandlers.ofInputStream());
+                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/b/k"))
+                            .build(),
+                    BodyHandlers.ofInputStream());
             assertThat(response.statusCode()).isEqualTo(200);
-            assertThat(response.headers().firstValue("x-amz-copy-source-version-id")).contains("7");
+            assertThat(response.headers().firstValue("x-amz-copy-source-version-id"))
+                    .contains("7");
             try (InputStream body = response.body()) {
                 String start = new String(body.readNBytes(XmlWriter.DECLARATION.length() + 1), StandardCharsets.UTF_8);
                 assertThat(start).isEqualTo(XmlWriter.DECLARATION + " ");
@@ -71,8 +78,11 @@ class LongRequestsTest {
 
     @Test
     void resultFollowsKeepAlivePadding() throws Exception {
-        String document = respond(() -> XmlResponses.of(XmlWriter.document("CopyObjectResult").text("ETag", "tag")));
-        assertThat(XmlElement.parse(document.getBytes(StandardCharsets.UTF_8), "CopyObjectResult").text("ETag")).isEqualTo("tag");
+        String document = respond(
+                () -> XmlResponses.of(XmlWriter.document("CopyObjectResult").text("ETag", "tag")));
+        assertThat(XmlElement.parse(document.getBytes(StandardCharsets.UTF_8), "CopyObjectResult")
+                        .text("ETag"))
+                .isEqualTo("tag");
     }
 
     @Test

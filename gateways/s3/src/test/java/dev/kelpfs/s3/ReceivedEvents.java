@@ -31,7 +31,8 @@ final class ReceivedEvents implements EventTargets {
 
     @Override
     public EventTarget open(TargetDefinition definition) throws IOException {
-        if (!definition.kind().equals(kind)) throw new IOException("expected kind " + kind + ", got " + definition.kind());
+        if (!definition.kind().equals(kind))
+            throw new IOException("expected kind " + kind + ", got " + definition.kind());
         return new EventTarget() {
             @Override
             public void send(String key, String json) throws IOException {
@@ -57,7 +58,10 @@ final class ReceivedEvents implements EventTargets {
     String define(FileTree files, String id) throws IOException {
         EntryPath file = EntryPath.parse("/etc/s3/events/" + id + ".json");
         Entry.Builder entry = Entry.newBuilder().setContent(ByteString.copyFromUtf8("{\"kind\": \"" + kind + "\"}"));
-        entry.getAttributesBuilder().setCrtime(System.currentTimeMillis() / 1000).setMtime(1).setFileMode(0600);
+        entry.getAttributesBuilder()
+                .setCrtime(System.currentTimeMillis() / 1000)
+                .setMtime(1)
+                .setFileMode(0600);
         files.change(List.of(file), changes -> {
             changes.put(file, entry.build());
             return file;
@@ -84,13 +88,19 @@ final class ReceivedEvents implements EventTargets {
      * @param key the bucket and key, such as {@code photos/a}
      */
     List<String> names(String id, String key) {
-        return messages(id).stream().filter(json -> json.contains("\"Key\":\"" + key + "\"")).map(json -> {
-            Matcher name = NAME.matcher(json);
-            return name.find() ? name.group(1) : "none";
-        }).toList();
+        return messages(id).stream()
+                .filter(json -> json.contains("\"Key\":\"" + key + "\""))
+                .map(json -> {
+                    Matcher name = NAME.matcher(json);
+                    return name.find() ? name.group(1) : "none";
+                })
+                .toList();
     }
 
     void awaitNames(String id, String key, int count) throws InterruptedException {
-        Await.until("target " + id + " has " + count + " events for " + key, Await.MAX_TIMEOUT, () -> names(id, key).size() >= count);
+        Await.until(
+                "target " + id + " has " + count + " events for " + key,
+                Await.MAX_TIMEOUT,
+                () -> names(id, key).size() >= count);
     }
 }

@@ -98,16 +98,23 @@ class RemoteGatewayIT {
     }
 
     private static S3Client client(URI url, String id, String secret) {
-        return S3Client.builder().endpointOverride(url).forcePathStyle(true).region(Region.US_EAST_1)
+        return S3Client.builder()
+                .endpointOverride(url)
+                .forcePathStyle(true)
+                .region(Region.US_EAST_1)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(id, secret)))
-                .httpClient(UrlConnectionHttpClient.create()).build();
+                .httpClient(UrlConnectionHttpClient.create())
+                .build();
     }
 
     /** Writes a configuration file the way the shell does. */
     private static void write(String directory, String name, String text) throws Exception {
         EntryPath path = EntryPath.parse(directory + "/" + name);
-        Entry file = Entry.newBuilder().setContent(ByteString.copyFromUtf8(text))
-                .setAttributes(FuseAttributes.newBuilder().setMtime(1).setCrtime(1).setFileMode(0600)).build();
+        Entry file = Entry.newBuilder()
+                .setContent(ByteString.copyFromUtf8(text))
+                .setAttributes(
+                        FuseAttributes.newBuilder().setMtime(1).setCrtime(1).setFileMode(0600))
+                .build();
         cluster.files().change(List.of(path), changes -> {
             changes.put(path, file);
             return path;
@@ -127,61 +134,104 @@ class RemoteGatewayIT {
     void gatewaysSeeSameObjects() {
         remote.createBucket(request -> request.bucket("shared"));
         remote.putObject(request -> request.bucket("shared").key("a/b"), RequestBody.fromString("one"));
-        assertThat(local.getObjectAsBytes(request -> request.bucket("shared").key("a/b")).asUtf8String()).isEqualTo("one");
-        assertThat(statusOf(() -> remote.putObject(request -> request.bucket("shared").key("a/b").ifNoneMatch("*"),
-                RequestBody.fromString("two")))).isEqualTo(412);
-        assertThat(statusOf(() -> remote.deleteBucket(request -> request.bucket("shared")))).isEqualTo(409);
+        assertThat(local.getObjectAsBytes(request -> request.bucket("shared").key("a/b"))
+                        .asUtf8String())
+                .isEqualTo("one");
+        assertThat(statusOf(() -> remote.putObject(
+                        request -> request.bucket("shared").key("a/b").ifNoneMatch("*"),
+                        RequestBody.fromString("two"))))
+                .isEqualTo(412);
+        assertThat(statusOf(() -> remote.deleteBucket(request -> request.bucket("shared"))))
+                .isEqualTo(409);
 
         byte[] part = new byte[5 << 20];
-        String upload = remote.createMultipartUpload(request -> request.bucket("shared").key("large")).uploadId();
+        String upload = remote.createMultipartUpload(
+                        request -> request.bucket("shared").key("large"))
+                .uploadId();
         List<CompletedPart> parts = new ArrayList<>();
         for (int number = 1; number <= 2; number++) {
             int current = number;
-            parts.add(CompletedPart.builder().partNumber(current).eTag(remote.uploadPart(request -> request.bucket("shared").key("large")
-                    .uploadId(upload).partNumber(current), RequestBody.fromBytes(part)).eTag()).build());
+            parts.add(CompletedPart.builder()
+                    .partNumber(current)
+                    .eTag(remote.uploadPart(
+                                    request -> request.bucket("shared")
+                                            .key("large")
+                                            .uploadId(upload)
+                                            .partNumber(current),
+                                    RequestBody.fromBytes(part))
+                            .eTag())
+                    .build());
         }
-        remote.completeMultipartUpload(request -> request.bucket("shared").key("large").uploadId(upload)
-                .multipartUpload(list -> list.parts(parts)));
-        assertThat(local.headObject(request -> request.bucket("shared").key("large")).contentLength()).isEqualTo(10 << 20);
-        assertThat(remote.listObjectsV2(request -> request.bucket("shared")).contents()).extracting(object -> object.key())
+        remote.completeMultipartUpload(request ->
+                request.bucket("shared").key("large").uploadId(upload).multipartUpload(list -> list.parts(parts)));
+        assertThat(local.headObject(request -> request.bucket("shared").key("large"))
+                        .contentLength())
+                .isEqualTo(10 << 20);
+        assertThat(remote.listObjectsV2(request -> request.bucket("shared")).contents())
+                .extracting(object -> object.key())
                 .containsExactly("a/b", "large");
 
         remote.deleteObjects(request -> request.bucket("shared")
-                .delete(list -> list.objects(Stream.of("a/b", "large").map(key -> ObjectIdentifier.builder().key(key).build()).toList())));
-        assertThat(statusOf(() -> remote.deleteBucket(request -> request.bucket("shared")))).isEqualTo(200);
+                .delete(list -> list.objects(Stream.of("a/b", "large")
+                        .map(key -> ObjectIdentifier.builder().key(key).build())
+                        .toList())));
+        assertThat(statusOf(() -> remote.deleteBucket(request -> request.bucket("shared"))))
+                .isEqualTo(200);
     }
 
     /** Starting the response before the operation finishes keeps the connection alive; the document is unchanged. */
     @Test
     void sdkHandlesEarlyResponses() throws Exception {
         S3Config.Transfers impatient = new S3Config.Transfers(0, 0, Duration.ofSeconds(60), Duration.ofMillis(1));
-        S3Config.Options options = new S3Config.Options("", List.of(), false, false, true, 0644, LifecycleRun.DAY, impatient);
+        S3Config.Options options =
+                new S3Config.Options("", List.of(), false, false, true, 0644, LifecycleRun.DAY, impatient);
         S3Server early = cluster.startGateway(config -> config.withOptions(options));
-        try (S3Client client = client(URI.create("http://127.0.0.1:" + early.server().address().httpPort()), "ANNA", "secret")) {
+        try (S3Client client =
+                client(URI.create("http://127.0.0.1:" + early.server().address().httpPort()), "ANNA", "secret")) {
             client.createBucket(request -> request.bucket("early"));
             client.putObject(request -> request.bucket("early").key("a"), RequestBody.fromBytes(new byte[8 << 20]));
-            CopyObjectResponse copied = client.copyObject(
-                    request -> request.sourceBucket("early").sourceKey("a").destinationBucket("early").destinationKey("b"));
-            assertThat(copied.sdkHttpResponse().firstMatchingHeader("Transfer-Encoding")).contains("chunked");
-            Entry entry = cluster.files().find(EntryPath.parse("/buckets/early/b")).orElseThrow();
-            assertThat(entry.getChunksList()).as("encrypted as configured").noneMatch(chunk -> chunk.getCipherKey().isEmpty());
+            CopyObjectResponse copied = client.copyObject(request -> request.sourceBucket("early")
+                    .sourceKey("a")
+                    .destinationBucket("early")
+                    .destinationKey("b"));
+            assertThat(copied.sdkHttpResponse().firstMatchingHeader("Transfer-Encoding"))
+                    .contains("chunked");
+            Entry entry =
+                    cluster.files().find(EntryPath.parse("/buckets/early/b")).orElseThrow();
+            assertThat(entry.getChunksList())
+                    .as("encrypted as configured")
+                    .noneMatch(chunk -> chunk.getCipherKey().isEmpty());
             assertThat(entry.getAttributes().getFileMode()).isEqualTo(0644);
             assertThat(copied.copyObjectResult().eTag())
-                    .isEqualTo(client.headObject(request -> request.bucket("early").key("b")).eTag());
+                    .isEqualTo(
+                            client.headObject(request -> request.bucket("early").key("b"))
+                                    .eTag());
 
-            String upload = client.createMultipartUpload(request -> request.bucket("early").key("c")).uploadId();
-            CompletedPart missing = CompletedPart.builder().partNumber(1).eTag("none").build();
-            assertThatThrownBy(() -> client.completeMultipartUpload(request -> request.bucket("early").key("c").uploadId(upload)
-                    .multipartUpload(list -> list.parts(missing)))).isInstanceOfSatisfying(S3Exception.class,
-                            rejected -> assertThat(rejected.awsErrorDetails().errorCode()).isEqualTo("InvalidPart"));
+            String upload = client.createMultipartUpload(
+                            request -> request.bucket("early").key("c"))
+                    .uploadId();
+            CompletedPart missing =
+                    CompletedPart.builder().partNumber(1).eTag("none").build();
+            assertThatThrownBy(() -> client.completeMultipartUpload(request -> request.bucket("early")
+                            .key("c")
+                            .uploadId(upload)
+                            .multipartUpload(list -> list.parts(missing))))
+                    .isInstanceOfSatisfying(
+                            S3Exception.class,
+                            rejected -> assertThat(rejected.awsErrorDetails().errorCode())
+                                    .isEqualTo("InvalidPart"));
         }
     }
 
     @Test
     void supportsVirtualHostedBuckets() throws Exception {
         local.createBucket(request -> request.bucket("named"));
-        local.putObject(request -> request.bucket("named").key("k").acl(ObjectCannedACL.PUBLIC_READ), RequestBody.fromString("content"));
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url() + "/k")).header("X-Forwarded-Host", "named.s3.test:80").build();
+        local.putObject(
+                request -> request.bucket("named").key("k").acl(ObjectCannedACL.PUBLIC_READ),
+                RequestBody.fromString("content"));
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url() + "/k"))
+                .header("X-Forwarded-Host", "named.s3.test:80")
+                .build();
         assertThat(http.send(request, BodyHandlers.ofString()).body()).isEqualTo("content");
     }
 
@@ -192,16 +242,23 @@ class RemoteGatewayIT {
             local.putObject(request -> request.bucket(bucket).key("k"), RequestBody.fromString(bucket));
         }
         String port = ":" + url().getPort();
-        try (S3Presigner signer = S3Presigner.builder().endpointOverride(URI.create("http://s3.test" + port)).region(Region.US_EAST_1)
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("ANNA", "secret"))).build()) {
+        try (S3Presigner signer = S3Presigner.builder()
+                .endpointOverride(URI.create("http://s3.test" + port))
+                .region(Region.US_EAST_1)
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("ANNA", "secret")))
+                .build()) {
             URI signed = signer.presignGetObject(request -> request.signatureDuration(Duration.ofMinutes(1))
-                    .getObjectRequest(object -> object.bucket("signed").key("k"))).url().toURI();
+                            .getObjectRequest(object -> object.bucket("signed").key("k")))
+                    .url()
+                    .toURI();
             assertThat(signed.getHost()).isEqualTo("signed.s3.test");
             for (String bucket : List.of("signed", "hidden")) {
                 try (Socket socket = new Socket("127.0.0.1", url().getPort())) {
-                    socket.getOutputStream().write(("GET /k?" + signed.getRawQuery() + " HTTP/1.1\r\nHost: signed.s3.test" + port
-                            + "\r\nX-Forwarded-Host: " + bucket + ".s3.test" + port + "\r\nConnection: close\r\n\r\n")
-                            .getBytes(StandardCharsets.US_ASCII));
+                    socket.getOutputStream()
+                            .write(("GET /k?" + signed.getRawQuery() + " HTTP/1.1\r\nHost: signed.s3.test" + port
+                                            + "\r\nX-Forwarded-Host: " + bucket + ".s3.test" + port
+                                            + "\r\nConnection: close\r\n\r\n")
+                                    .getBytes(StandardCharsets.US_ASCII));
                     String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
                     assertThat(response).startsWith(bucket.equals("signed") ? "HTTP/1.1 200" : "HTTP/1.1 403");
                 }
@@ -212,14 +269,23 @@ class RemoteGatewayIT {
     @Test
     void gatewaysShareVersionHistory() {
         remote.createBucket(request -> request.bucket("kept"));
-        remote.putBucketVersioning(request -> request.bucket("kept").versioningConfiguration(setting -> setting.status("Enabled")));
-        String first = remote.putObject(request -> request.bucket("kept").key("k"), RequestBody.fromString("1")).versionId();
-        String second = local.putObject(request -> request.bucket("kept").key("k"), RequestBody.fromString("2")).versionId();
+        remote.putBucketVersioning(
+                request -> request.bucket("kept").versioningConfiguration(setting -> setting.status("Enabled")));
+        String first = remote.putObject(request -> request.bucket("kept").key("k"), RequestBody.fromString("1"))
+                .versionId();
+        String second = local.putObject(request -> request.bucket("kept").key("k"), RequestBody.fromString("2"))
+                .versionId();
         remote.deleteObject(request -> request.bucket("kept").key("k"));
-        assertThat(local.listObjectVersions(request -> request.bucket("kept")).versions()).extracting(version -> version.versionId())
+        assertThat(local.listObjectVersions(request -> request.bucket("kept")).versions())
+                .extracting(version -> version.versionId())
                 .containsExactly(second, first);
-        assertThat(statusOf(() -> local.getObjectAsBytes(request -> request.bucket("kept").key("k")))).isEqualTo(404);
-        assertThat(remote.getObjectAsBytes(request -> request.bucket("kept").key("k").versionId(first)).asUtf8String()).isEqualTo("1");
+        assertThat(statusOf(() ->
+                        local.getObjectAsBytes(request -> request.bucket("kept").key("k"))))
+                .isEqualTo(404);
+        assertThat(remote.getObjectAsBytes(
+                                request -> request.bucket("kept").key("k").versionId(first))
+                        .asUtf8String())
+                .isEqualTo("1");
     }
 
     /** Cached bucket settings must never be used after a change. */
@@ -228,22 +294,29 @@ class RemoteGatewayIT {
         local.createBucket(request -> request.bucket("set"));
         local.putObject(request -> request.bucket("set").key("k"), RequestBody.fromString("k"));
         ServerSideEncryptionRule encrypting = ServerSideEncryptionRule.builder()
-                .applyServerSideEncryptionByDefault(method -> method.sseAlgorithm("AES256")).build();
+                .applyServerSideEncryptionByDefault(method -> method.sseAlgorithm("AES256"))
+                .build();
         for (int round = 0; round < 4; round++) {
             S3Client one = round % 2 == 0 ? local : remote;
             S3Client other = round % 2 == 0 ? remote : local;
             one.putBucketPolicy(request -> request.bucket("set").policy("""
                     {"Statement": [{"Effect": "Deny", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::set/*"}]}"""));
-            assertThat(statusOf(() -> other.getObjectAsBytes(request -> request.bucket("set").key("k")))).isEqualTo(403);
+            assertThat(statusOf(() -> other.getObjectAsBytes(
+                            request -> request.bucket("set").key("k"))))
+                    .isEqualTo(403);
             one.deleteBucketPolicy(request -> request.bucket("set"));
-            assertThat(statusOf(() -> other.getObjectAsBytes(request -> request.bucket("set").key("k")))).isEqualTo(200);
-            one.putBucketEncryption(request -> request.bucket("set")
-                    .serverSideEncryptionConfiguration(setting -> setting.rules(encrypting)));
+            assertThat(statusOf(() -> other.getObjectAsBytes(
+                            request -> request.bucket("set").key("k"))))
+                    .isEqualTo(200);
+            one.putBucketEncryption(request ->
+                    request.bucket("set").serverSideEncryptionConfiguration(setting -> setting.rules(encrypting)));
             assertThat(other.putObject(request -> request.bucket("set").key("k"), RequestBody.fromString("k"))
-                    .serverSideEncryptionAsString()).isEqualTo("AES256");
+                            .serverSideEncryptionAsString())
+                    .isEqualTo("AES256");
             one.deleteBucketEncryption(request -> request.bucket("set"));
             assertThat(other.putObject(request -> request.bucket("set").key("k"), RequestBody.fromString("k"))
-                    .serverSideEncryptionAsString()).isNull();
+                            .serverSideEncryptionAsString())
+                    .isNull();
         }
     }
 
@@ -278,18 +351,29 @@ class RemoteGatewayIT {
         write("/etc/iam/identities", "ben.json", """
                 {"name": "ben", "credentials": [{"access_key": "BEN", "secret_key": "secret"}], "policy_names": ["careful", "missing"]}""");
         try (S3Client ben = client(cluster.url(), "BEN", "secret")) {
-            assertThat(statusOf(() -> ben.getObjectAsBytes(request -> request.bucket("ruled").key("open")))).isEqualTo(200);
-            assertThat(statusOf(() -> ben.getObjectAsBytes(request -> request.bucket("ruled").key("shut")))).isEqualTo(403);
-            assertThat(statusOf(() -> ben.putObject(request -> request.bucket("ruled").key("new"), RequestBody.fromString("n"))))
+            assertThat(statusOf(() -> ben.getObjectAsBytes(
+                            request -> request.bucket("ruled").key("open"))))
+                    .isEqualTo(200);
+            assertThat(statusOf(() -> ben.getObjectAsBytes(
+                            request -> request.bucket("ruled").key("shut"))))
+                    .isEqualTo(403);
+            assertThat(statusOf(() ->
+                            ben.putObject(request -> request.bucket("ruled").key("new"), RequestBody.fromString("n"))))
                     .isEqualTo(403);
             write("/etc/iam", "policies.json", """
                     {"inlinePolicies": {"ben": {"late": {"Version": "2012-10-17", "Statement": [
                       {"Effect": "Deny", "Action": ["s3:GetObject"], "Resource": ["arn:aws:s3:::ruled/open"]}]}}}}""");
-            assertThat(statusOf(() -> ben.getObjectAsBytes(request -> request.bucket("ruled").key("open")))).isEqualTo(403);
+            assertThat(statusOf(() -> ben.getObjectAsBytes(
+                            request -> request.bucket("ruled").key("open"))))
+                    .isEqualTo(403);
             write("/etc/iam", "policies.json", "{}");
-            assertThat(statusOf(() -> ben.getObjectAsBytes(request -> request.bucket("ruled").key("open")))).isEqualTo(200);
+            assertThat(statusOf(() -> ben.getObjectAsBytes(
+                            request -> request.bucket("ruled").key("open"))))
+                    .isEqualTo(200);
             write("/etc/iam/policies", "careful.json", "{\"Statement\": 7}");
-            assertThat(statusOf(() -> ben.getObjectAsBytes(request -> request.bucket("ruled").key("open")))).isEqualTo(403);
+            assertThat(statusOf(() -> ben.getObjectAsBytes(
+                            request -> request.bucket("ruled").key("open"))))
+                    .isEqualTo(403);
         }
     }
 
@@ -297,7 +381,9 @@ class RemoteGatewayIT {
     private static void setQuota(String bucket, long bytes) throws Exception {
         EntryPath path = EntryPath.parse("/buckets/" + bucket);
         cluster.files().change(List.of(path), changes -> {
-            changes.put(path, changes.find(path).orElseThrow().toBuilder().setQuota(bytes).build());
+            changes.put(
+                    path,
+                    changes.find(path).orElseThrow().toBuilder().setQuota(bytes).build());
             return path;
         });
     }
@@ -311,10 +397,12 @@ class RemoteGatewayIT {
         setQuota("small", 1100);
         for (S3Client client : List.of(local, remote)) {
             client.putObject(request -> request.bucket("small").key("first"), RequestBody.fromBytes(new byte[900]));
-            assertThat(statusOf(() -> client.putObject(request -> request.bucket("small").key("second"),
-                    RequestBody.fromBytes(new byte[101])))).isEqualTo(403);
+            assertThat(statusOf(() -> client.putObject(
+                            request -> request.bucket("small").key("second"), RequestBody.fromBytes(new byte[101]))))
+                    .isEqualTo(403);
             client.putObject(request -> request.bucket("small").key("second"), RequestBody.fromBytes(new byte[100]));
-            client.renameObject(request -> request.bucket("small").key("renamed").renameSource("first"));
+            client.renameObject(
+                    request -> request.bucket("small").key("renamed").renameSource("first"));
             client.deleteObject(request -> request.bucket("small").key("renamed"));
             client.putObject(request -> request.bucket("small").key("third"), RequestBody.fromBytes(new byte[900]));
             client.deleteObject(request -> request.bucket("small").key("second"));
@@ -341,18 +429,30 @@ class RemoteGatewayIT {
             assertThat(ttlOf("tmp/x")).isBetween(3_600, 3_700);
         }
         remote.renameObject(request -> request.bucket("moving").key("fixed/x").renameSource("tmp/x"));
-        assertThat(statusOf(() -> remote.deleteObject(request -> request.bucket("moving").key("fixed/x")))).isEqualTo(403);
-        assertThat(remote.getObjectAsBytes(request -> request.bucket("moving").key("fixed/x")).asByteArray()).hasSize(5_000);
+        assertThat(statusOf(() ->
+                        remote.deleteObject(request -> request.bucket("moving").key("fixed/x"))))
+                .isEqualTo(403);
+        assertThat(remote.getObjectAsBytes(request -> request.bucket("moving").key("fixed/x"))
+                        .asByteArray())
+                .hasSize(5_000);
         for (S3Client client : List.of(local, remote)) {
             assertThatThrownBy(() -> client.putObject(
-                    request -> request.bucket("moving").key("copies/x"), RequestBody.fromBytes(new byte[5_000])))
-                    .as("reports the cause of the failure").hasMessageContaining("replication 100 needs 2 data centers, 1 is known")
-                    .isInstanceOfSatisfying(S3Exception.class, full -> assertThat(full.statusCode()).isEqualTo(503));
+                            request -> request.bucket("moving").key("copies/x"),
+                            RequestBody.fromBytes(new byte[5_000])))
+                    .as("reports the cause of the failure")
+                    .hasMessageContaining("replication 100 needs 2 data centers, 1 is known")
+                    .isInstanceOfSatisfying(
+                            S3Exception.class,
+                            full -> assertThat(full.statusCode()).isEqualTo(503));
         }
     }
 
     private static int ttlOf(String key) throws IOException {
-        return cluster.files().find(EntryPath.parse("/buckets/moving/" + key)).orElseThrow().getAttributes().getTtlSec();
+        return cluster.files()
+                .find(EntryPath.parse("/buckets/moving/" + key))
+                .orElseThrow()
+                .getAttributes()
+                .getTtlSec();
     }
 
     /** Regression test: a nightly dump written to the same key was rejected once it reached half the quota. */
@@ -363,16 +463,29 @@ class RemoteGatewayIT {
         byte[] dump = new byte[10 << 20];
         for (int night = 0; night < 3; night++) {
             remote.putObject(request -> request.bucket("nightly").key("dir/dump"), RequestBody.fromBytes(dump));
-            String upload = remote.createMultipartUpload(request -> request.bucket("nightly").key("dir/dump")).uploadId();
-            String tag = remote.uploadPart(request -> request.bucket("nightly").key("dir/dump").uploadId(upload).partNumber(1),
-                    RequestBody.fromBytes(dump)).eTag();
-            remote.completeMultipartUpload(request -> request.bucket("nightly").key("dir/dump").uploadId(upload)
-                    .multipartUpload(list -> list.parts(CompletedPart.builder().partNumber(1).eTag(tag).build())));
+            String upload = remote.createMultipartUpload(
+                            request -> request.bucket("nightly").key("dir/dump"))
+                    .uploadId();
+            String tag = remote.uploadPart(
+                            request -> request.bucket("nightly")
+                                    .key("dir/dump")
+                                    .uploadId(upload)
+                                    .partNumber(1),
+                            RequestBody.fromBytes(dump))
+                    .eTag();
+            remote.completeMultipartUpload(request -> request.bucket("nightly")
+                    .key("dir/dump")
+                    .uploadId(upload)
+                    .multipartUpload(list -> list.parts(
+                            CompletedPart.builder().partNumber(1).eTag(tag).build())));
         }
-        assertThat(statusOf(() -> remote.putObject(request -> request.bucket("nightly").key("other"), RequestBody.fromBytes(dump))))
+        assertThat(statusOf(() -> remote.putObject(
+                        request -> request.bucket("nightly").key("other"), RequestBody.fromBytes(dump))))
                 .isEqualTo(403);
-        assertThat(statusOf(() -> remote.putObject(request -> request.bucket("nightly").key("dir/dump"),
-                RequestBody.fromBytes(new byte[13 << 20])))).isEqualTo(403);
+        assertThat(statusOf(() -> remote.putObject(
+                        request -> request.bucket("nightly").key("dir/dump"),
+                        RequestBody.fromBytes(new byte[13 << 20]))))
+                .isEqualTo(403);
     }
 
     @Test
@@ -399,8 +512,8 @@ class RemoteGatewayIT {
         local.createBucket(request -> request.bucket("once"));
         setQuota("once", 100);
         QuotaFileTree[] files = new QuotaFileTree[1];
-        FileTree interrupted = (FileTree) Proxy.newProxyInstance(FileTree.class.getClassLoader(), new Class<?>[] {FileTree.class},
-                (proxy, method, arguments) -> {
+        FileTree interrupted = (FileTree) Proxy.newProxyInstance(
+                FileTree.class.getClassLoader(), new Class<?>[] {FileTree.class}, (proxy, method, arguments) -> {
                     Object result = method.invoke(cluster.files(), arguments);
                     if (method.getName().equals("change")) store(files[0], "second");
                     return result;
@@ -409,8 +522,13 @@ class RemoteGatewayIT {
         WrittenContent first = store(files[0], "first");
         EntryPath path = EntryPath.parse("/buckets/once/first");
         files[0].change(List.of(path), changes -> {
-            changes.put(path, Entry.newBuilder().addAllChunks(first.chunks()).setAttributes(
-                    FuseAttributes.newBuilder().setFileSize(50).setFileMode(0600)).build());
+            changes.put(
+                    path,
+                    Entry.newBuilder()
+                            .addAllChunks(first.chunks())
+                            .setAttributes(
+                                    FuseAttributes.newBuilder().setFileSize(50).setFileMode(0600))
+                            .build());
             return path;
         });
         assertThatThrownBy(() -> store(files[0], "third")).hasMessageContaining("(0 bytes free)");
@@ -418,8 +536,11 @@ class RemoteGatewayIT {
 
     private static WrittenContent store(FileTree files, String name) throws IOException {
         return files.write(
-                EntryPath.parse("/buckets/once/" + name), new ByteArrayInputStream(new byte[50]), WriteSpec.of("", 50),
-                content -> content, content -> content);
+                EntryPath.parse("/buckets/once/" + name),
+                new ByteArrayInputStream(new byte[50]),
+                WriteSpec.of("", 50),
+                content -> content,
+                content -> content);
     }
 
     @Test
@@ -427,11 +548,15 @@ class RemoteGatewayIT {
         local.createBucket(request -> request.bucket("busy"));
         write("/etc/s3", "circuit_breaker.json", """
                 {"global": {"enabled": true}, "buckets": {"busy": {"enabled": true, "actions": {"Write:MB": 10}}}}""");
-        assertThat(statusOf(() -> local.putObject(request -> request.bucket("busy").key("k"), RequestBody.fromString("0123456789!"))))
+        assertThat(statusOf(() -> local.putObject(
+                        request -> request.bucket("busy").key("k"), RequestBody.fromString("0123456789!"))))
                 .isEqualTo(503);
-        assertThat(statusOf(() -> local.deleteObject(request -> request.bucket("busy").key("k")))).isEqualTo(200);
+        assertThat(statusOf(() ->
+                        local.deleteObject(request -> request.bucket("busy").key("k"))))
+                .isEqualTo(200);
         write("/etc/s3", "circuit_breaker.json", "{}");
-        assertThat(statusOf(() -> local.putObject(request -> request.bucket("busy").key("k"), RequestBody.fromString("0123456789!"))))
+        assertThat(statusOf(() -> local.putObject(
+                        request -> request.bucket("busy").key("k"), RequestBody.fromString("0123456789!"))))
                 .isEqualTo(200);
     }
 
@@ -442,10 +567,13 @@ class RemoteGatewayIT {
         String target = events.define(cluster.files(), "queue");
         local.createBucket(request -> request.bucket("handed-over"));
         S3Server first = cluster.startGateway(config -> config.withEvents(events));
-        try (S3Client client = client(URI.create("http://127.0.0.1:" + first.server().address().httpPort()), "ANNA", "secret")) {
-            client.putBucketNotificationConfiguration(request -> request.bucket("handed-over").notificationConfiguration(rules ->
-                    rules.queueConfigurations(QueueConfiguration.builder().queueArn(target)
-                            .eventsWithStrings("s3:ObjectCreated:*", "s3:ObjectRemoved:*").build())));
+        try (S3Client client =
+                client(URI.create("http://127.0.0.1:" + first.server().address().httpPort()), "ANNA", "secret")) {
+            client.putBucketNotificationConfiguration(request -> request.bucket("handed-over")
+                    .notificationConfiguration(rules -> rules.queueConfigurations(QueueConfiguration.builder()
+                            .queueArn(target)
+                            .eventsWithStrings("s3:ObjectCreated:*", "s3:ObjectRemoved:*")
+                            .build())));
         }
         local.putObject(request -> request.bucket("handed-over").key("0"), RequestBody.fromString("x"));
         events.awaitNames("queue", "handed-over/0", 1);
@@ -454,20 +582,24 @@ class RemoteGatewayIT {
         for (int i = 1; i <= 20; i++) {
             String key = String.valueOf(i % 3);
             String content = "x".repeat(i + 1);
-            (i % 2 == 0 ? local : remote).putObject(request -> request.bucket("handed-over").key(key), RequestBody.fromString(content));
+            (i % 2 == 0 ? local : remote)
+                    .putObject(request -> request.bucket("handed-over").key(key), RequestBody.fromString(content));
         }
         first.close();
         events.setOffline("queue", false);
         for (int key = 0; key < 3; key++) events.awaitNames("queue", "handed-over/" + key, 7);
         for (int key = 0; key < 3; key++) {
             String name = "\"Key\":\"handed-over/" + key + "\"";
-            List<Integer> sizes = events.messages("queue").stream().filter(json -> json.contains(name))
-                    .map(json -> Integer.valueOf(json.replaceAll(".*\"size\":(\\d+).*", "$1"))).toList();
+            List<Integer> sizes = events.messages("queue").stream()
+                    .filter(json -> json.contains(name))
+                    .map(json -> Integer.valueOf(json.replaceAll(".*\"size\":(\\d+).*", "$1")))
+                    .toList();
             assertThat(sizes).as("all changes to key " + key).isSorted().hasSize(7);
         }
         remote.deleteObject(request -> request.bucket("handed-over").key("0"));
         events.awaitNames("queue", "handed-over/0", 8);
-        assertThat(events.messages("queue").getLast()).as("source of the deletion")
+        assertThat(events.messages("queue").getLast())
+                .as("source of the deletion")
                 .contains("ObjectRemoved:Delete", "\"sourceIPAddress\":\"127.0.0.1\"");
     }
 
@@ -479,7 +611,8 @@ class RemoteGatewayIT {
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*", "Action": "s3:ListenBucketNotification",
                 "Resource": "arn:aws:s3:::heard"}]}"""));
         S3Server ending = cluster.startGateway(config -> config);
-        URI atEnding = URI.create("http://127.0.0.1:" + ending.server().address().httpPort());
+        URI atEnding =
+                URI.create("http://127.0.0.1:" + ending.server().address().httpPort());
         try (HttpClient clients = HttpClient.newHttpClient()) {
             List<List<String>> received = List.of(listen(clients, cluster.url()), listen(clients, atEnding));
             for (String key : List.of("a.txt", "b.jpg", "c.jpg")) {
@@ -488,12 +621,17 @@ class RemoteGatewayIT {
             local.deleteObject(request -> request.bucket("heard").key("b.jpg"));
             for (List<String> lines : received) {
                 Await.until("three events are received", Await.MAX_TIMEOUT, () -> lines.size() >= 3);
-                assertThat(lines.get(0)).startsWith("{\"Records\":[").contains("\"eventName\":\"s3:ObjectCreated:Put\"", "b.jpg");
+                assertThat(lines.get(0))
+                        .startsWith("{\"Records\":[")
+                        .contains("\"eventName\":\"s3:ObjectCreated:Put\"", "b.jpg");
                 assertThat(lines.get(1)).contains("s3:ObjectCreated:Put", "c.jpg");
                 assertThat(lines.get(2)).contains("s3:ObjectRemoved:Delete", "b.jpg");
             }
             ending.close();
-            Await.until("the response ends", Await.MAX_TIMEOUT, () -> received.getLast().contains("END"));
+            Await.until(
+                    "the response ends",
+                    Await.MAX_TIMEOUT,
+                    () -> received.getLast().contains("END"));
             assertThat(received.getFirst()).hasSize(3);
             clients.shutdownNow();
         }
@@ -503,7 +641,8 @@ class RemoteGatewayIT {
     private static List<String> listen(HttpClient client, URI gateway) throws Exception {
         URI bucket = gateway.resolve("/heard?prefix=&suffix=.jpg&events=s3:ObjectCreated:*"
                 + "&events=s3:ObjectRemoved:*&events=s3:ObjectAccessed:*&events=s3:BucketCreated:*");
-        HttpResponse<Stream<String>> response = client.send(HttpRequest.newBuilder(bucket).build(), BodyHandlers.ofLines());
+        HttpResponse<Stream<String>> response =
+                client.send(HttpRequest.newBuilder(bucket).build(), BodyHandlers.ofLines());
         assertThat(response.statusCode()).isEqualTo(200);
         List<String> lines = new CopyOnWriteArrayList<>();
         Thread.ofVirtual().start(() -> {
@@ -521,7 +660,10 @@ class RemoteGatewayIT {
     @Test
     void writesAccessLogToTargetBucket() throws Exception {
         for (String bucket : List.of("watched", "records")) local.createBucket(request -> request.bucket(bucket));
-        LoggingEnabled log = LoggingEnabled.builder().targetBucket("records").targetPrefix("web/").build();
+        LoggingEnabled log = LoggingEnabled.builder()
+                .targetBucket("records")
+                .targetPrefix("web/")
+                .build();
         Runnable start = () -> local.putBucketLogging(
                 request -> request.bucket("watched").bucketLoggingStatus(status -> status.loggingEnabled(log)));
         assertThat(statusOf(start)).as("before permission is granted").isEqualTo(400);
@@ -531,25 +673,37 @@ class RemoteGatewayIT {
         start.run();
 
         S3Server logged = cluster.startGateway(config -> config);
-        try (S3Client client = client(URI.create("http://127.0.0.1:" + logged.server().address().httpPort()), "ANNA", "secret")) {
+        try (S3Client client = client(
+                URI.create("http://127.0.0.1:" + logged.server().address().httpPort()), "ANNA", "secret")) {
             client.putObject(request -> request.bucket("watched").key("a b"), RequestBody.fromString("four"));
-            client.getObjectAsBytes(request -> request.bucket("watched").key("a b").range("bytes=1-2"));
-            assertThat(statusOf(() -> client.getObjectAsBytes(request -> request.bucket("watched").key("c")))).isEqualTo(404);
-            client.deleteObjects(request -> request.bucket("watched").delete(list -> list.objects(List.of(
-                    ObjectIdentifier.builder().key("a b").build()))));
+            client.getObjectAsBytes(
+                    request -> request.bucket("watched").key("a b").range("bytes=1-2"));
+            assertThat(statusOf(() -> client.getObjectAsBytes(
+                            request -> request.bucket("watched").key("c"))))
+                    .isEqualTo(404);
+            client.deleteObjects(request -> request.bucket("watched")
+                    .delete(list -> list.objects(
+                            List.of(ObjectIdentifier.builder().key("a b").build()))));
         }
         logged.close();
-        List<String> lines = local.listObjectsV2(request -> request.bucket("records").prefix("web/")).contents().stream()
-                .flatMap(each -> local.getObjectAsBytes(request -> request.bucket("records").key(each.key())).asUtf8String().lines())
-                .toList();
-        assertThat(lines).hasSize(5).allMatch(line -> LOG_FIELD.matcher(line).results().count() == 26)
+        List<String> lines =
+                local.listObjectsV2(request -> request.bucket("records").prefix("web/")).contents().stream()
+                        .flatMap(each -> local.getObjectAsBytes(
+                                        request -> request.bucket("records").key(each.key()))
+                                .asUtf8String()
+                                .lines())
+                        .toList();
+        assertThat(lines)
+                .hasSize(5)
+                .allMatch(line -> LOG_FIELD.matcher(line).results().count() == 26)
                 .anyMatch(line -> line.contains(" REST.PUT.OBJECT a%20b \"PUT /watched/a%20b HTTP/1.1\" 200 - - 4 "))
                 .anyMatch(line -> line.contains(" REST.GET.OBJECT a%20b \"GET /watched/a%20b HTTP/1.1\" 206 - 2 4 "))
                 .anyMatch(line -> line.contains(" REST.GET.OBJECT c \"GET /watched/c HTTP/1.1\" 404 NoSuchKey "))
                 .anyMatch(line -> line.contains(":user/anna ") && line.contains(" REST.POST.MULTI_OBJECT_DELETE - "))
                 .anyMatch(line -> line.contains(" BATCH.DELETE.OBJECT a%20b \"-\" 204 - "));
         // Checked last, because the other gateway would log this request a few seconds later.
-        assertThat(local.getBucketLogging(request -> request.bucket("watched")).loggingEnabled()).isEqualTo(log);
+        assertThat(local.getBucketLogging(request -> request.bucket("watched")).loggingEnabled())
+                .isEqualTo(log);
     }
 
     @Test
@@ -558,13 +712,13 @@ class RemoteGatewayIT {
         S3Server logged = cluster.startGateway(
                 config -> config.withAudit(Optional.of(new AuditSettings(audit.toString(), "", 0, ""))));
         URI target = URI.create("http://127.0.0.1:" + logged.server().address().httpPort() + "/nobody/knows");
-        HttpResponse<String> rejected = http.send(HttpRequest.newBuilder(target)
-                .PUT(BodyPublishers.ofString("x")).build(), BodyHandlers.ofString());
+        HttpResponse<String> rejected = http.send(
+                HttpRequest.newBuilder(target).PUT(BodyPublishers.ofString("x")).build(), BodyHandlers.ofString());
         assertThat(rejected.statusCode()).isEqualTo(404);
         String id = rejected.headers().firstValue("x-amz-request-id").orElseThrow();
         assertThat(rejected.body()).contains("<RequestId>" + id + "</RequestId>");
         logged.close();
-        assertThat(Files.readString(audit)).contains("\"request_id\":\"" + id + "\"",
-                "\"error_code\":\"NoSuchBucket\"", "\"status\":404");
+        assertThat(Files.readString(audit))
+                .contains("\"request_id\":\"" + id + "\"", "\"error_code\":\"NoSuchBucket\"", "\"status\":404");
     }
 }

@@ -33,7 +33,8 @@ final class S3Cluster implements AutoCloseable {
     private S3Cluster(TestDirectory directory, Identities identities, S3Config.Options options) throws IOException {
         cluster = new ClusterBuilder(runtime::environment)
                 .add(ClusterBuilder.master(directory.resolve("master"), config -> config.withGrowth(ONE_VOLUME)))
-                .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), config -> config.withMaxVolumes(5000)))
+                .add(ClusterBuilder.volumeServer(
+                        Files.createDirectory(directory.resolve("data")), config -> config.withMaxVolumes(5000)))
                 .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
                 .start();
         files = new LocalFileTree(cluster.files());
@@ -46,7 +47,8 @@ final class S3Cluster implements AutoCloseable {
         return start(directory, identities, S3Config.Options.DEFAULT);
     }
 
-    static S3Cluster start(TestDirectory directory, Identities identities, S3Config.Options options) throws IOException {
+    static S3Cluster start(TestDirectory directory, Identities identities, S3Config.Options options)
+            throws IOException {
         return new S3Cluster(directory, identities, options);
     }
 

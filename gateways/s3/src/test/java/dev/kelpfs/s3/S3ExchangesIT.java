@@ -19,9 +19,25 @@ import org.junit.jupiter.api.TestFactory;
  */
 class S3ExchangesIT {
     private static final List<String> FILES = List.of(
-            "acl-policy", "buckets", "checksums", "configuration", "copy", "cors", "delete-many", "errors", "headers", "keys-and-encoding",
-            "listing-v1", "listing-v2", "multipart", "object-lock", "objects", "post-policy", "ranges-and-conditions",
-            "tagging", "versioning");
+            "acl-policy",
+            "buckets",
+            "checksums",
+            "configuration",
+            "copy",
+            "cors",
+            "delete-many",
+            "errors",
+            "headers",
+            "keys-and-encoding",
+            "listing-v1",
+            "listing-v2",
+            "multipart",
+            "object-lock",
+            "objects",
+            "post-policy",
+            "ranges-and-conditions",
+            "tagging",
+            "versioning");
 
     private static final RecordedExchanges EXCHANGES = new RecordedExchanges();
     private static TestDirectory directory;

@@ -66,7 +66,8 @@ final class VersionModel {
         List<String> lines = new ArrayList<>();
         for (String key : keys) {
             for (Version each : of(key)) {
-                if (each.content == null == markers) lines.add(key + " " + each.id + " " + (each == of(key).getFirst()));
+                if (each.content == null == markers)
+                    lines.add(key + " " + each.id + " " + (each == of(key).getFirst()));
             }
         }
         return lines;

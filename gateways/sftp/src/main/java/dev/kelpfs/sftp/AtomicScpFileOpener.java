@@ -16,10 +16,17 @@ import org.apache.sshd.scp.common.helpers.DefaultScpFileOpener;
 /** Stores a file uploaded with the legacy {@code scp} protocol only if all declared bytes were received. */
 final class AtomicScpFileOpener extends DefaultScpFileOpener {
     @Override
-    public OutputStream openWrite(Session session, Path file, long size, Set<PosixFilePermission> permissions, OpenOption... options)
+    public OutputStream openWrite(
+            Session session, Path file, long size, Set<PosixFilePermission> permissions, OpenOption... options)
             throws IOException {
-        TreeChannel channel = (TreeChannel) file.getFileSystem().provider().newByteChannel(
-                file, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING));
+        TreeChannel channel = (TreeChannel) file.getFileSystem()
+                .provider()
+                .newByteChannel(
+                        file,
+                        Set.of(
+                                StandardOpenOption.WRITE,
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.TRUNCATE_EXISTING));
         return new FilterOutputStream(Channels.newOutputStream(channel)) {
             private long written;
 

@@ -44,15 +44,22 @@ record Authentication(SftpUsers users, List<PublicKey> authorities) {
     }
 
     boolean byPassword(String name, String password, ServerSession session) {
-        String address = session.getClientAddress() instanceof InetSocketAddress client ? client.getAddress().getHostAddress() : "";
+        String address = session.getClientAddress() instanceof InetSocketAddress client
+                ? client.getAddress().getHostAddress()
+                : "";
         return accept(session, users.byPassword(name, password, address));
     }
 
     boolean byKey(String name, PublicKey key, ServerSession session) {
         if (!(key instanceof OpenSshCertificate certificate)) return accept(session, users.byKey(name, key));
-        boolean isTrusted = authorities.stream().anyMatch(authority -> KeyUtils.compareKeys(authority, certificate.getCaPubKey()));
-        boolean isForUser = certificate.getPrincipals() != null && certificate.getPrincipals().contains(name);
-        return isTrusted && isForUser && OpenSshCertificate.isValidNow(certificate) && accept(session, users.byCertificate(name));
+        boolean isTrusted =
+                authorities.stream().anyMatch(authority -> KeyUtils.compareKeys(authority, certificate.getCaPubKey()));
+        boolean isForUser = certificate.getPrincipals() != null
+                && certificate.getPrincipals().contains(name);
+        return isTrusted
+                && isForUser
+                && OpenSshCertificate.isValidNow(certificate)
+                && accept(session, users.byCertificate(name));
     }
 
     private static boolean accept(ServerSession session, Optional<SftpUser> user) {

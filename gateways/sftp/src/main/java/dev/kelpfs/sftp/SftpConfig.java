@@ -19,7 +19,11 @@ import java.util.Set;
  * @param logins the authentication settings
  */
 public record SftpConfig(
-        ServerSettings server, Identities identities, SftpUsers.Source users, List<HostKeyFile> hostKeys, List<String> authorities,
+        ServerSettings server,
+        Identities identities,
+        SftpUsers.Source users,
+        List<HostKeyFile> hostKeys,
+        List<String> authorities,
         Logins logins) {
     /** A private host key. */
     public record HostKeyFile(String name, String text) {}

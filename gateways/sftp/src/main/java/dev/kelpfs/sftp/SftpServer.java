@@ -74,14 +74,18 @@ public final class SftpServer {
      *
      * @param filers filers that serve the same namespace; the first to respond is used
      */
-    public static Server start(SftpConfig config, List<ServerAddress> filers, ServerEnvironment environment) throws IOException {
+    public static Server start(SftpConfig config, List<ServerAddress> filers, ServerEnvironment environment)
+            throws IOException {
         ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
-        ClientTls tls = new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
+        ClientTls tls =
+                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
         // The keys are only available once the server is created, which in turn needs the file tree.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
                 FilerClientOptions.of(filers).withTls(tls).forServer(),
-                id -> requireNonNull(keys.get()).map(key -> key.sign(id.toString())).orElse(""));
+                id -> requireNonNull(keys.get())
+                        .map(key -> key.sign(id.toString()))
+                        .orElse(""));
         return Server.start(KIND, config.server(), environment, server -> {
             server.addPart(remote);
             keys.set(Optional.of(server.access().volumeReads()));
@@ -93,13 +97,15 @@ public final class SftpServer {
     private static void wire(ServerBuilder server, SftpConfig config, FileTree files) throws IOException {
         JdkKeys.register();
         ServerEnvironment environment = server.environment();
-        StoredIdentities identities = StoredIdentities.open(files, config.identities(), environment.clock(), environment.random());
-        SftpUsers users = SftpUsers.open(config.users(), identities, new FileAccess(files, identities, environment.clock()));
+        StoredIdentities identities =
+                StoredIdentities.open(files, config.identities(), environment.clock(), environment.random());
+        SftpUsers users =
+                SftpUsers.open(config.users(), identities, new FileAccess(files, identities, environment.clock()));
         server.onReload(users::reload);
         SshServer ssh = SshServer.setUpDefaultServer();
         // Closed after the sessions, so that it waits until their interrupted uploads have been saved.
-        ExecutorService leftovers = server.addPart(
-                Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("kelp-sftp-leftover-", 0).factory()));
+        ExecutorService leftovers = server.addPart(Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("kelp-sftp-leftover-", 0).factory()));
         ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKeys(config, files, environment)));
         ssh.addSessionListener(new SessionLimiter());
         // Each channel has its own threads and memory.
@@ -107,7 +113,9 @@ public final class SftpServer {
         SftpModuleProperties.MAX_OPEN_HANDLES_PER_SESSION.set(ssh, MAX_OPEN_FILES);
         authenticate(ssh, config.logins(), Authentication.of(users, config.authorities()));
         ssh.setSubsystemFactories(List.of(TreeSubsystem.factory()));
-        ssh.setCommandFactory(new ScpCommandFactory.Builder().withFileOpener(new AtomicScpFileOpener()).build());
+        ssh.setCommandFactory(new ScpCommandFactory.Builder()
+                .withFileOpener(new AtomicScpFileOpener())
+                .build());
         ssh.setFileSystemFactory(new FileSystemFactory() {
             @Override
             public @Nullable Path getUserHomeDir(SessionContext session) {
@@ -116,7 +124,8 @@ public final class SftpServer {
 
             @Override
             public FileSystem createFileSystem(SessionContext session) throws IOException {
-                SessionFiles own = new SessionFiles(files, environment.clock(), environment.random(), Authentication.userOf(session));
+                SessionFiles own = new SessionFiles(
+                        files, environment.clock(), environment.random(), Authentication.userOf(session));
                 own.ensureHome();
                 return new TreeFileSystem(own, leftovers);
             }
@@ -124,7 +133,8 @@ public final class SftpServer {
         listen(server, config, ssh);
     }
 
-    private static List<KeyPair> hostKeys(SftpConfig config, FileTree files, ServerEnvironment environment) throws IOException {
+    private static List<KeyPair> hostKeys(SftpConfig config, FileTree files, ServerEnvironment environment)
+            throws IOException {
         if (config.hostKeys().isEmpty()) return HostKeys.stored(files, environment.clock());
         List<KeyPair> keys = new ArrayList<>();
         for (SftpConfig.HostKeyFile file : config.hostKeys()) keys.addAll(HostKeys.parse(file.name(), file.text()));
@@ -148,9 +158,12 @@ public final class SftpServer {
     }
 
     private static void listen(ServerBuilder server, SftpConfig config, SshServer ssh) throws IOException {
-        List<InetSocketAddress> addresses =
-                ListenAddresses.of(config.server().listeners().bindHost(), config.server().listeners().httpPort());
-        ssh.setHost(addresses.stream().map(address -> address.getAddress().getHostAddress()).collect(Collectors.joining(",")));
+        List<InetSocketAddress> addresses = ListenAddresses.of(
+                config.server().listeners().bindHost(),
+                config.server().listeners().httpPort());
+        ssh.setHost(addresses.stream()
+                .map(address -> address.getAddress().getHostAddress())
+                .collect(Collectors.joining(",")));
         ssh.setPort(config.server().listeners().httpPort());
         server.addPart(() -> ssh.stop(true));
         ssh.start();

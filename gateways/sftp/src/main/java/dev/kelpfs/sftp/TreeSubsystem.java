@@ -62,46 +62,61 @@ final class TreeSubsystem extends SftpSubsystem {
     private static final class Accessor implements SftpFileSystemAccessor {
         @Override
         public SeekableByteChannel openFile(
-                SftpSubsystemProxy subsystem, FileHandle handle, Path file, String name, Set<? extends OpenOption> options,
-                FileAttribute<?>... attributes) throws IOException {
+                SftpSubsystemProxy subsystem,
+                FileHandle handle,
+                Path file,
+                String name,
+                Set<? extends OpenOption> options,
+                FileAttribute<?>... attributes)
+                throws IOException {
             return file.getFileSystem().provider().newByteChannel(file, options, attributes);
         }
 
         @Override
-        public void syncFileData(SftpSubsystemProxy subsystem, FileHandle handle, Path file, String name, Channel channel)
+        public void syncFileData(
+                SftpSubsystemProxy subsystem, FileHandle handle, Path file, String name, Channel channel)
                 throws IOException {
             ((TreeChannel) channel).sync();
         }
 
         @Override
         public void closeFile(
-                SftpSubsystemProxy subsystem, FileHandle handle, Path file, String name, Channel channel, Set<? extends OpenOption> options)
+                SftpSubsystemProxy subsystem,
+                FileHandle handle,
+                Path file,
+                String name,
+                Channel channel,
+                Set<? extends OpenOption> options)
                 throws IOException {
             channel.close();
         }
     }
 
     @Override
-    protected NavigableMap<String, Object> resolveFileAttributes(Path file, int flags, boolean neverFollows, LinkOption... options)
-            throws IOException {
+    protected NavigableMap<String, Object> resolveFileAttributes(
+            Path file, int flags, boolean neverFollows, LinkOption... options) throws IOException {
         return getAttributes(file, flags, options);
     }
 
     @Override
-    protected NavigableMap<String, Object> getAttributes(Path file, int flags, LinkOption... options) throws IOException {
+    protected NavigableMap<String, Object> getAttributes(Path file, int flags, LinkOption... options)
+            throws IOException {
         return TreeFileSystem.attributes(file, options);
     }
 
     @Override
     protected Map<String, Object> doFStat(int id, String handle, int flags) throws IOException {
         return validateHandle(handle, handles.get(handle), Handle.class) instanceof FileHandle file
-                ? ((TreeChannel) file.getFileChannel()).attributes() : super.doFStat(id, handle, flags);
+                ? ((TreeChannel) file.getFileChannel()).attributes()
+                : super.doFStat(id, handle, flags);
     }
 
     @Override
     protected void doFSetStat(int id, String handle, Map<String, ?> attributes) throws IOException {
         Handle known = validateHandle(handle, handles.get(handle), Handle.class);
-        if (known instanceof FileHandle file && file.getFileChannel() instanceof TreeChannel channel && channel.isWritable()) {
+        if (known instanceof FileHandle file
+                && file.getFileChannel() instanceof TreeChannel channel
+                && channel.isWritable()) {
             for (Map.Entry<String, ?> each : attributes.entrySet()) channel.change(each.getKey(), each.getValue());
         } else {
             super.doFSetStat(id, handle, attributes);
@@ -121,7 +136,9 @@ final class TreeSubsystem extends SftpSubsystem {
      */
     @Override
     protected void sendStatus(Buffer buffer, int id, int status, String message, String language) throws IOException {
-        int known = status > LAST_KNOWN_STATUS && getVersion() <= SftpConstants.SFTP_V3 ? SftpConstants.SSH_FX_FAILURE : status;
+        int known = status > LAST_KNOWN_STATUS && getVersion() <= SftpConstants.SFTP_V3
+                ? SftpConstants.SSH_FX_FAILURE
+                : status;
         super.sendStatus(buffer, id, known, message, language);
     }
 
@@ -130,7 +147,8 @@ final class TreeSubsystem extends SftpSubsystem {
      * disconnect.
      */
     @Override
-    protected void sendStatus(Buffer buffer, int id, Throwable failure, int command, Object... details) throws IOException {
+    protected void sendStatus(Buffer buffer, int id, Throwable failure, int command, Object... details)
+            throws IOException {
         // The filer rejects some changes only when it receives the file's content.
         Throwable reported = SftpErrors.find(failure);
         int status = SftpHelper.resolveSubstatus(reported);
@@ -142,7 +160,8 @@ final class TreeSubsystem extends SftpSubsystem {
         } else {
             // Internal errors can contain server addresses and other users' paths, so do not send them to the client.
             long number = FAULTS.incrementAndGet();
-            if (failure instanceof IOException) LOG.warn("SFTP error #{}: {}", number, causeOf(reported).getMessage());
+            if (failure instanceof IOException)
+                LOG.warn("SFTP error #{}: {}", number, causeOf(reported).getMessage());
             else LOG.error("SFTP error #{}", number, failure);
             String reason = reported instanceof FileSystemException known ? known.getReason() : "internal server error";
             sendStatus(buffer, id, status, reason + "; see SFTP error #" + number + " in the server log", "");

@@ -75,15 +75,23 @@ class SftpServerIT {
         generator.initialize(2048);
         KeyPair pair = generator.generateKeyPair();
         key = Files.createFile(
-                directory.resolve("key"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        String encoded = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(pair.getPrivate().getEncoded());
+                directory.resolve("key"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        String encoded = Base64.getMimeEncoder(64, new byte[] {'\n'})
+                .encodeToString(pair.getPrivate().getEncoded());
         Files.writeString(key, "-----BEGIN PRIVATE KEY-----\n" + encoded + "\n-----END PRIVATE KEY-----\n");
         String users = """
                 [{"Username": "alice", "Password": "%s", "PublicKeys": ["%s"], "HomeDir": "/home/a", "Uid": 1001, "Gid": 1002},
                  {"Username": "uploader", "Password": "%s", "HomeDir": "/inbox", "Permissions": {"/inbox": ["write", "list"]}}]
                 """.formatted(PASSWORD, PublicKeyEntry.toString(pair.getPublic()), PASSWORD);
-        SftpConfig config = new SftpConfig(LOOPBACK, Identities.NONE, () -> UsersFile.parse(users), List.of(), List.of(),
-                new SftpConfig.Logins(Set.of("password", "publickey"), 6, "", Duration.ofMinutes(2), Duration.ofSeconds(5)));
+        SftpConfig config = new SftpConfig(
+                LOOPBACK,
+                Identities.NONE,
+                () -> UsersFile.parse(users),
+                List.of(),
+                List.of(),
+                new SftpConfig.Logins(
+                        Set.of("password", "publickey"), 6, "", Duration.ofMinutes(2), Duration.ofSeconds(5)));
         runtime = new ClusterRuntime(RealDisk.create());
         cluster = new ClusterBuilder(runtime::environment)
                 .add(ClusterBuilder.master(directory.resolve("master"), identity()))
@@ -108,7 +116,8 @@ class SftpServerIT {
     }
 
     private static ClientSession login(String password) throws IOException {
-        ClientSession session = CLIENT.connect("alice", HOST, port).verify(Await.MAX_TIMEOUT).getSession();
+        ClientSession session =
+                CLIENT.connect("alice", HOST, port).verify(Await.MAX_TIMEOUT).getSession();
         session.addPasswordIdentity(password);
         session.auth().verify(Await.MAX_TIMEOUT);
         return session;
@@ -116,16 +125,36 @@ class SftpServerIT {
 
     private static void setReadOnly(String prefix) throws IOException {
         String rules = "{\"locations\": [{\"locationPrefix\": \"" + prefix + "\", \"readOnly\": true}]}";
-        Entry file = Entry.newBuilder().setName("filer.conf").setContent(ByteString.copyFromUtf8(rules))
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length())).build();
-        try (FilerClient filer = FilerClient.connect(FilerClientOptions.of(cluster.filer().address()))) {
-            filer.create(CreateEntryRequest.newBuilder().setDirectory("/etc/seaweedfs").setEntry(file).build());
+        Entry file = Entry.newBuilder()
+                .setName("filer.conf")
+                .setContent(ByteString.copyFromUtf8(rules))
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length()))
+                .build();
+        try (FilerClient filer =
+                FilerClient.connect(FilerClientOptions.of(cluster.filer().address()))) {
+            filer.create(CreateEntryRequest.newBuilder()
+                    .setDirectory("/etc/seaweedfs")
+                    .setEntry(file)
+                    .build());
         }
     }
 
     private static void copy(String protocol, String from, String to) throws IOException, InterruptedException {
-        programs.succeeds("scp", protocol, "-q", "-p", "-i", key.toString(), "-P", Integer.toString(port),
-                "-o", "StrictHostKeyChecking=no", "-o", "UserKnownHostsFile=/dev/null", from, to);
+        programs.succeeds(
+                "scp",
+                protocol,
+                "-q",
+                "-p",
+                "-i",
+                key.toString(),
+                "-P",
+                Integer.toString(port),
+                "-o",
+                "StrictHostKeyChecking=no",
+                "-o",
+                "UserKnownHostsFile=/dev/null",
+                from,
+                to);
     }
 
     @Test
@@ -134,9 +163,14 @@ class SftpServerIT {
         for (String protocol : List.of("-s", "-O")) {
             copy(protocol, file.toString(), "alice@" + HOST + ":/copy" + protocol);
             copy(protocol, "alice@" + HOST + ":/copy" + protocol, "back" + protocol);
-            assertThat(programs.directory().resolve("back" + protocol)).as(protocol).hasSameBinaryContentAs(file);
+            assertThat(programs.directory().resolve("back" + protocol))
+                    .as(protocol)
+                    .hasSameBinaryContentAs(file);
         }
-        try (InputStream stored = URI.create("http://" + cluster.filer().address().http() + "/home/a/copy-s").toURL().openStream()) {
+        try (InputStream stored = URI.create(
+                        "http://" + cluster.filer().address().http() + "/home/a/copy-s")
+                .toURL()
+                .openStream()) {
             assertThat(stored.readAllBytes()).isEqualTo(Files.readAllBytes(file));
         }
     }
@@ -145,8 +179,18 @@ class SftpServerIT {
     void shellCommandsWorkOverSshfs() throws Exception {
         assumeThat(Path.of("/dev/fuse")).as("FUSE is not available").exists();
         Path mounted = Files.createDirectory(programs.directory().resolve("mounted"));
-        programs.succeeds("sshfs", "-p", Integer.toString(port), "-o", "IdentityFile=" + key, "-o", "StrictHostKeyChecking=no",
-                "-o", "UserKnownHostsFile=/dev/null", "alice@" + HOST + ":/", mounted.toString());
+        programs.succeeds(
+                "sshfs",
+                "-p",
+                Integer.toString(port),
+                "-o",
+                "IdentityFile=" + key,
+                "-o",
+                "StrictHostKeyChecking=no",
+                "-o",
+                "UserKnownHostsFile=/dev/null",
+                "alice@" + HOST + ":/",
+                mounted.toString());
         try {
             programs.succeeds("sh", "-ec", """
                     cd mounted; mkdir d; echo one > d/a; echo two >> d/a; printf T | dd of=d/a bs=1 seek=4 conv=notrunc 2> /dev/null
@@ -161,14 +205,20 @@ class SftpServerIT {
     void interruptedUploadIsSavedNextToOldFile() throws Exception {
         byte[] old = "the old content".getBytes(StandardCharsets.US_ASCII);
         byte[] part = new Seed(6).bytes(100_000);
-        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+        try (ClientSession session = login();
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.put(new ByteArrayInputStream(old), "precious");
-            SftpClient.CloseableHandle upload = files.open("precious", EnumSet.of(OpenMode.Write, OpenMode.Create, OpenMode.Truncate));
+            SftpClient.CloseableHandle upload =
+                    files.open("precious", EnumSet.of(OpenMode.Write, OpenMode.Create, OpenMode.Truncate));
             files.write(upload, 0, part);
             session.close(true);
         }
-        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
-            byte[] kept = Await.value("the partial upload is saved", Await.MAX_TIMEOUT, () -> Optional.of(files.read("precious.part").readAllBytes()));
+        try (ClientSession session = login();
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+            byte[] kept = Await.value(
+                    "the partial upload is saved",
+                    Await.MAX_TIMEOUT,
+                    () -> Optional.of(files.read("precious.part").readAllBytes()));
             assertThat(kept).isEqualTo(part);
             assertThat(files.read("precious").readAllBytes()).isEqualTo(old);
         }
@@ -180,9 +230,11 @@ class SftpServerIT {
      */
     @Test
     void openFileSurvivesRejectedRmdir() throws Exception {
-        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+        try (ClientSession session = login();
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.mkdir("work");
-            try (SftpClient.CloseableHandle file = files.open("work/draft", EnumSet.of(OpenMode.Write, OpenMode.Create))) {
+            try (SftpClient.CloseableHandle file =
+                    files.open("work/draft", EnumSet.of(OpenMode.Write, OpenMode.Create))) {
                 files.write(file, 0, new byte[] {1});
                 assertThatThrownBy(() -> files.rmdir("work")).isInstanceOf(SftpException.class);
                 files.write(file, 1, new byte[] {2});
@@ -194,34 +246,44 @@ class SftpServerIT {
     @Test
     void errorGivesReasonWithoutLeakingHomePath() throws Exception {
         setReadOnly("/home/a/shut/");
-        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+        try (ClientSession session = login();
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.mkdir("shut");
             assertThatThrownBy(() -> files.put(new ByteArrayInputStream(new byte[1]), "shut/new"))
-                    .hasMessageContaining("read-only").message().doesNotContain("home", HOST);
+                    .hasMessageContaining("read-only")
+                    .message()
+                    .doesNotContain("home", HOST);
         }
     }
 
     @Test
     void limitsOpenFilesPerSession() throws Exception {
-        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+        try (ClientSession session = login();
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.put(new ByteArrayInputStream(new byte[] {7}), "many");
             for (int i = 0; i < 1000; i++) files.open("many", OpenMode.Read);
             assertThatThrownBy(() -> files.open("many", OpenMode.Read)).isInstanceOf(SftpException.class);
             try (SftpClient next = SftpClientFactory.instance().createSftpClient(session)) {
-                assertThat(next.read("many").readAllBytes()).as("another SFTP session on the same connection").containsExactly(7);
+                assertThat(next.read("many").readAllBytes())
+                        .as("another SFTP session on the same connection")
+                        .containsExactly(7);
             }
         }
     }
 
     @Test
     void filesAndDirectoriesAreCreatedRenamedAndRemoved() throws Exception {
-        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+        try (ClientSession session = login();
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.mkdir("tree");
             files.put(new ByteArrayInputStream(new byte[] {1, 2}), "tree/a");
             files.rename("tree/a", "tree/b");
             files.symLink("tree/link", "b");
             files.setStat("tree/b", new SftpClient.Attributes().perms(0640));
-            assertThat(files.readDir("tree")).extracting(SftpClient.DirEntry::getFilename).contains("b", "link").doesNotContain("a");
+            assertThat(files.readDir("tree"))
+                    .extracting(SftpClient.DirEntry::getFilename)
+                    .contains("b", "link")
+                    .doesNotContain("a");
             assertThat(files.stat("tree/b").getPermissions() & 0777).isEqualTo(0640);
             assertThat(files.readLink("tree/link")).isEqualTo("b");
             assertThat(files.read("tree/link").readAllBytes()).containsExactly(1, 2);
@@ -234,7 +296,8 @@ class SftpServerIT {
 
     @Test
     void invalidRequestsFailAndChangeNothing() throws Exception {
-        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+        try (ClientSession session = login();
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.mkdir("errors");
             files.put(new ByteArrayInputStream(new byte[] {1}), "errors/a");
             assertStatus(SftpConstants.SSH_FX_NO_SUCH_FILE, () -> files.open("errors/missing", OpenMode.Read));
@@ -251,8 +314,10 @@ class SftpServerIT {
 
     @Test
     void pathsCannotEscapeTheHomeDirectory() throws Exception {
-        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session);
-                FilerClient filer = FilerClient.connect(FilerClientOptions.of(cluster.filer().address()))) {
+        try (ClientSession session = login();
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session);
+                FilerClient filer = FilerClient.connect(
+                        FilerClientOptions.of(cluster.filer().address()))) {
             files.put(new ByteArrayInputStream(new byte[1]), "/../../escaped");
             assertThat(filer.find("/escaped")).isEmpty();
             assertThat(filer.find("/home/a/escaped")).isPresent();
@@ -266,11 +331,13 @@ class SftpServerIT {
 
     @Test
     void writeOnlyUserCannotReadThroughAReadWriteHandle() throws Exception {
-        try (ClientSession session = CLIENT.connect("uploader", HOST, port).verify(Await.MAX_TIMEOUT).getSession()) {
+        try (ClientSession session =
+                CLIENT.connect("uploader", HOST, port).verify(Await.MAX_TIMEOUT).getSession()) {
             session.addPasswordIdentity(PASSWORD);
             session.auth().verify(Await.MAX_TIMEOUT);
             try (SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
-                try (SftpClient.CloseableHandle upload = files.open("secret", OpenMode.Read, OpenMode.Write, OpenMode.Create)) {
+                try (SftpClient.CloseableHandle upload =
+                        files.open("secret", OpenMode.Read, OpenMode.Write, OpenMode.Create)) {
                     files.write(upload, 0, new byte[] {1, 2, 3});
                 }
                 assertStatus(SftpConstants.SSH_FX_PERMISSION_DENIED, () -> files.open("secret", OpenMode.Read));
@@ -283,7 +350,9 @@ class SftpServerIT {
 
     private static void assertStatus(int status, ThrowingCallable request) {
         assertThatThrownBy(request)
-                .isInstanceOfSatisfying(SftpException.class, failure -> assertThat(failure.getStatus()).isEqualTo(status));
+                .isInstanceOfSatisfying(
+                        SftpException.class,
+                        failure -> assertThat(failure.getStatus()).isEqualTo(status));
     }
 
     /** Writes, truncates and reads a file at random offsets, and compares it with an in-memory array. */
@@ -291,9 +360,11 @@ class SftpServerIT {
     void supportsRandomAccessWrites() throws Exception {
         SplittableRandom random = Seed.announced("SftpServerIT").random();
         byte[] expected = new byte[0];
-        try (ClientSession session = login(); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+        try (ClientSession session = login();
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             for (int round = 0; round < 4; round++) {
-                try (SftpClient.CloseableHandle file = files.open("random", EnumSet.of(OpenMode.Read, OpenMode.Write, OpenMode.Create))) {
+                try (SftpClient.CloseableHandle file =
+                        files.open("random", EnumSet.of(OpenMode.Read, OpenMode.Write, OpenMode.Create))) {
                     for (int step = 0; step < 15; step++) {
                         if (random.nextInt(4) == 0) {
                             expected = Arrays.copyOf(expected, random.nextInt(expected.length + 1000));
@@ -309,7 +380,9 @@ class SftpServerIT {
                         assertThat(files.stat(file).getSize()).isEqualTo(expected.length);
                     }
                 }
-                assertThat(files.read("random").readAllBytes()).as("round %d", round).isEqualTo(expected);
+                assertThat(files.read("random").readAllBytes())
+                        .as("round %d", round)
+                        .isEqualTo(expected);
             }
         }
     }

@@ -24,7 +24,11 @@ record DavCall(Request request, EntryPath path, Caller caller, IfHeader conditio
     private static final int MAX_DOCUMENT_BYTES = 256 << 10;
 
     /** How far below a directory a request reaches. */
-    enum Depth { ZERO, ONE, INFINITY }
+    enum Depth {
+        ZERO,
+        ONE,
+        INFINITY
+    }
 
     /**
      * Returns the value of the {@code Depth} header.

@@ -43,7 +43,9 @@ final class DavHandler implements BlockingHandler {
         // Windows queries the server's compliance class before it prompts for a password.
         if (name.equals("OPTIONS")) return options();
         Method method = methods.get(name);
-        if (method == null) return Response.error(405, "method " + name + " is not allowed; see the Allow header").header("Allow", allowed());
+        if (method == null)
+            return Response.error(405, "method " + name + " is not allowed; see the Allow header")
+                    .header("Allow", allowed());
         Logins.Login login = logins.of(request);
         if (login.rejection().isPresent()) return login.rejection().get();
         try {
@@ -73,19 +75,25 @@ final class DavHandler implements BlockingHandler {
     }
 
     private Response options() {
-        return Response.of(200).header("DAV", "1, 2").header("MS-Author-Via", "DAV").header("Allow", allowed())
+        return Response.of(200)
+                .header("DAV", "1, 2")
+                .header("MS-Author-Via", "DAV")
+                .header("Allow", allowed())
                 .header("Accept-Ranges", "bytes");
     }
 
     private String allowed() {
-        return "OPTIONS, " + String.join(", ", methods.keySet().stream().sorted().toList());
+        return "OPTIONS, "
+                + String.join(", ", methods.keySet().stream().sorted().toList());
     }
 
     private DavCall call(Request request, Caller caller) throws IOException {
         EntryPath path = tree.urls().of(request);
         String header = request.header("if").orElse("");
         IfHeader conditions = IfHeader.parse(header);
-        if (!header.isEmpty() && !conditions.holds(new ResourceState(request, path, caller, tree.locks().read()))) {
+        if (!header.isEmpty()
+                && !conditions.holds(
+                        new ResourceState(request, path, caller, tree.locks().read()))) {
             throw new HttpException(412, "no condition list in the If header is satisfied");
         }
         return new DavCall(request, path, caller, conditions);
@@ -112,8 +120,10 @@ final class DavHandler implements BlockingHandler {
         @Override
         public boolean hasTag(String resource, String tag) throws IOException {
             // Do not let callers probe the ETags of files that they cannot see.
-            Optional<EntryPath> target = find(resource).filter(found -> tree.access().isVisible(caller, found));
-            Optional<Entry> entry = target.isEmpty() ? Optional.empty() : tree.files().find(target.get());
+            Optional<EntryPath> target =
+                    find(resource).filter(found -> tree.access().isVisible(caller, found));
+            Optional<Entry> entry =
+                    target.isEmpty() ? Optional.empty() : tree.files().find(target.get());
             return entry.map(DavTree::tag).filter(tag::equals).isPresent();
         }
 

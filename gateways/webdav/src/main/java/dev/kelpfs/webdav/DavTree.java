@@ -46,7 +46,8 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
     /** Like {@link #requireAllowed}, but for a directory and everything in it. */
     void requireTreeAllowed(DavCall call, Use use, EntryPath path) throws IOException {
         if (!access.allowsTree(call.caller(), use, path)) throw denied(call, path);
-        if (access.needsPerFileCheck(call.caller(), path)) visitFilesBelow(path, file -> requireAllowed(call, use, file));
+        if (access.needsPerFileCheck(call.caller(), path))
+            visitFilesBelow(path, file -> requireAllowed(call, use, file));
     }
 
     /**
@@ -56,7 +57,8 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
      */
     void requireNewPathsAllowed(DavCall call, EntryPath from, EntryPath to) throws IOException {
         if (!access.allowsTree(call.caller(), Use.WRITE, to)) throw denied(call, to);
-        if (access.needsPerFileCheck(call.caller(), to)) visitFilesBelow(from, file -> requireAllowed(call, Use.WRITE, file.moved(from, to)));
+        if (access.needsPerFileCheck(call.caller(), to))
+            visitFilesBelow(from, file -> requireAllowed(call, Use.WRITE, file.moved(from, to)));
     }
 
     private void visitFilesBelow(EntryPath path, Consumer<EntryPath> visitor) throws IOException {
@@ -71,7 +73,10 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
     }
 
     static HttpException denied(DavCall call, EntryPath path) {
-        return new HttpException(403, call.caller().identity().name() + " is not allowed to " + call.request().method() + " " + path);
+        return new HttpException(
+                403,
+                call.caller().identity().name() + " is not allowed to "
+                        + call.request().method() + " " + path);
     }
 
     /**
@@ -80,15 +85,20 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
      * @throws HttpException 409 if it is missing: clients must create each directory explicitly (RFC 4918, 9.3.1)
      */
     void requireParent(EntryPath path) throws IOException {
-        boolean exists = path.isRoot() || files.find(path.parent()).filter(EntryMode::isDirectory).isPresent();
-        if (!exists) throw new HttpException(CONFLICT, "directory " + path.parent() + " does not exist; create it first");
+        boolean exists = path.isRoot()
+                || files.find(path.parent()).filter(EntryMode::isDirectory).isPresent();
+        if (!exists)
+            throw new HttpException(CONFLICT, "directory " + path.parent() + " does not exist; create it first");
     }
 
     /** Returns the quoted ETag, or an empty string for a directory. */
     static String tag(Entry entry) {
         if (EntryMode.isDirectory(entry)) return "";
-        return "\"" + EntryContent.etag(entry).orElseGet(
-                () -> Long.toHexString(entry.getAttributes().getMtime()) + "-" + EntryContent.size(entry)) + "\"";
+        return "\""
+                + EntryContent.etag(entry)
+                        .orElseGet(() ->
+                                Long.toHexString(entry.getAttributes().getMtime()) + "-" + EntryContent.size(entry))
+                + "\"";
     }
 
     /**
@@ -98,9 +108,11 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
      *     entry
      */
     static void requirePreconditions(Request request, Optional<Entry> current) {
-        String tag = current.map(entry -> EntryMode.isDirectory(entry) ? "\"\"" : tag(entry)).orElse("");
+        String tag = current.map(entry -> EntryMode.isDirectory(entry) ? "\"\"" : tag(entry))
+                .orElse("");
         long modified = current.map(entry -> entry.getAttributes().getMtime()).orElse(0L);
         if (Preconditions.check(request, tag, modified) == Preconditions.Outcome.PROCEED) return;
-        throw new HttpException(412, current.isPresent() ? "the file has changed; its ETag is " + tag : "the file does not exist");
+        throw new HttpException(
+                412, current.isPresent() ? "the file has changed; its ETag is " + tag : "the file does not exist");
     }
 }

@@ -21,7 +21,8 @@ record Directories(DavTree tree) {
         tree.requireAllowed(call, Use.MAKE_DIRECTORY, path);
         if (call.document().length > 0) throw new HttpException(415, "MKCOL with a request body is not supported");
         tree.files().change(List.of(path), changes -> {
-            if (path.equals(tree.urls().root()) || changes.find(path).isPresent()) throw new HttpException(405, path + " already exists");
+            if (path.equals(tree.urls().root()) || changes.find(path).isPresent())
+                throw new HttpException(405, path + " already exists");
             tree.requireParent(path);
             tree.locks().read().requireNameUnlocked(path, call.submitted());
             changes.put(path, directory(path, tree.clock().instant()));
@@ -31,15 +32,23 @@ record Directories(DavTree tree) {
     }
 
     static Entry directory(EntryPath path, Instant now) {
-        return Entry.newBuilder().setName(path.name()).setIsDirectory(true).setAttributes(FuseAttributes.newBuilder()
-                .setFileMode(DIRECTORY_MODE).setMtime(now.getEpochSecond()).setMtimeNs(now.getNano())
-                .setCrtime(now.getEpochSecond()).setCtime(now.getEpochSecond())).build();
+        return Entry.newBuilder()
+                .setName(path.name())
+                .setIsDirectory(true)
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(DIRECTORY_MODE)
+                        .setMtime(now.getEpochSecond())
+                        .setMtimeNs(now.getNano())
+                        .setCrtime(now.getEpochSecond())
+                        .setCtime(now.getEpochSecond()))
+                .build();
     }
 
     Response delete(DavCall call) throws IOException {
         EntryPath path = call.path();
         if (path.equals(tree.urls().root())) throw new HttpException(403, "the root cannot be deleted");
-        if (call.depth(Depth.INFINITY) != Depth.INFINITY) throw new HttpException(400, "DELETE requires Depth: infinity");
+        if (call.depth(Depth.INFINITY) != Depth.INFINITY)
+            throw new HttpException(400, "DELETE requires Depth: infinity");
         tree.require(call, path);
         tree.requireTreeAllowed(call, Use.DELETE, path);
         tree.files().change(List.of(path), changes -> {

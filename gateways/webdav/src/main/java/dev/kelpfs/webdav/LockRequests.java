@@ -30,38 +30,50 @@ record LockRequests(DavTree tree, RandomGenerator random) {
         tree.requireAllowed(call, Use.WRITE, path);
         long seconds = seconds(call.request().header("timeout").orElse(""));
         byte[] document = call.document();
-        if (document.length == 0) return describe(Response.of(200), tree.locks().refresh(path, call.submitted(), seconds));
+        if (document.length == 0)
+            return describe(Response.of(200), tree.locks().refresh(path, call.submitted(), seconds));
         Depth depth = call.depth(Depth.INFINITY);
         if (depth == Depth.ONE) throw new HttpException(400, "LOCK requires Depth: 0 or infinity");
         tree.requireParent(path);
         Entry empty = PutRequests.empty(path, tree.clock().instant());
-        Granted granted = tree.locks().grant(
-                new LockRequest(path, depth == Depth.INFINITY, document, seconds, call.submitted(), empty),
-                "urn:uuid:" + new UUID(random.nextLong(), random.nextLong()));
-        return describe(Response.of(granted.isNew() ? CREATED : 200).header("Lock-Token", "<" + granted.lock().token() + ">"),
+        Granted granted = tree.locks()
+                .grant(
+                        new LockRequest(path, depth == Depth.INFINITY, document, seconds, call.submitted(), empty),
+                        "urn:uuid:" + new UUID(random.nextLong(), random.nextLong()));
+        return describe(
+                Response.of(granted.isNew() ? CREATED : 200)
+                        .header("Lock-Token", "<" + granted.lock().token() + ">"),
                 granted.lock());
     }
 
     /** Parses and caps the lock timeout. Clients refresh their locks, so the locks of dead clients expire soon. */
     private static long seconds(String header) {
         Matcher matcher = SECONDS.matcher(header);
-        return matcher.find() ? Math.clamp(Long.parseLong(matcher.group(1)), 1, MAX_TIMEOUT_SECONDS) : MAX_TIMEOUT_SECONDS;
+        return matcher.find()
+                ? Math.clamp(Long.parseLong(matcher.group(1)), 1, MAX_TIMEOUT_SECONDS)
+                : MAX_TIMEOUT_SECONDS;
     }
 
     private Response describe(Response response, Lock lock) {
         Locks one = new Locks(List.of(lock), tree.clock().instant().getEpochSecond());
-        return response.header("Content-Type", "application/xml; charset=utf-8").body(
-                "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<D:prop xmlns:D=\"DAV:\"><D:lockdiscovery>"
-                        + one.describe(lock.path(), at -> tree.urls().url(at, false)) + "</D:lockdiscovery></D:prop>\n");
+        return response.header("Content-Type", "application/xml; charset=utf-8")
+                .body("<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<D:prop xmlns:D=\"DAV:\"><D:lockdiscovery>"
+                        + one.describe(lock.path(), at -> tree.urls().url(at, false))
+                        + "</D:lockdiscovery></D:prop>\n");
     }
 
     Response unlock(DavCall call) throws IOException {
         String token = call.request().header("lock-token").orElse("").strip();
         if (!token.startsWith("<") || !token.endsWith(">")) {
-            throw new HttpException(400, "Lock-Token header must contain a token in angle brackets, got \"" + token + "\"");
+            throw new HttpException(
+                    400, "Lock-Token header must contain a token in angle brackets, got \"" + token + "\"");
         }
-        tree.locks().release(call.path(),
-                new Submitted(Set.of(token.substring(1, token.length() - 1)), call.caller().identity().name()));
+        tree.locks()
+                .release(
+                        call.path(),
+                        new Submitted(
+                                Set.of(token.substring(1, token.length() - 1)),
+                                call.caller().identity().name()));
         return Response.of(204);
     }
 }

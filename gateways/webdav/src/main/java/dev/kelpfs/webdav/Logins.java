@@ -37,17 +37,28 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
     Login of(Request request) {
         Identities known = identities.get();
         proxies.clean(request);
-        boolean isSecure = isEncrypted || request.header("x-forwarded-proto").filter("https"::equalsIgnoreCase).isPresent();
+        boolean isSecure = isEncrypted
+                || request.header("x-forwarded-proto")
+                        .filter("https"::equalsIgnoreCase)
+                        .isPresent();
         Optional<String> header = request.header("authorization");
         boolean isLocal = header.isEmpty() && identities.firstKey().isPresent() && LocalClients.isLocal(request);
         if (isLocal) return as(LOCAL, false, request, isSecure);
-        if (header.isEmpty() && known.anonymous().isPresent()) return as(known.anonymous().get(), true, request, isSecure);
+        if (header.isEmpty() && known.anonymous().isPresent())
+            return as(known.anonymous().get(), true, request, isSecure);
         if (!isSecure && !acceptsPlain && !request.remoteAddress().getAddress().isLoopbackAddress()) {
-            return Login.rejected(Response.error(403, "password authentication is denied over an unencrypted connection;" + " start the server with -cert.file and -key.file, or with -plainLogin on a trusted network"));
+            return Login.rejected(
+                    Response.error(
+                            403,
+                            "password authentication is denied over an unencrypted connection;"
+                                    + " start the server with -cert.file and -key.file, or with -plainLogin on a trusted network"));
         }
         Optional<Identity> identity = header.flatMap(value -> identity(value, known));
-        return identity.isPresent() ? as(identity.get(), false, request, isSecure) : Login.rejected(
-                Response.error(401, "log in with an access key: use its id as the user name and its secret as the password")
+        return identity.isPresent()
+                ? as(identity.get(), false, request, isSecure)
+                : Login.rejected(Response.error(
+                                401,
+                                "log in with an access key: use its id as the user name and its secret as the password")
                         .header("WWW-Authenticate", "Basic realm=\"Kelp\", charset=\"UTF-8\""));
     }
 
@@ -55,7 +66,8 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
         if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) return Optional.empty();
         String login;
         try {
-            login = new String(Base64.getDecoder().decode(header.substring(SCHEME.length()).strip()), UTF_8);
+            login = new String(
+                    Base64.getDecoder().decode(header.substring(SCHEME.length()).strip()), UTF_8);
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
@@ -63,7 +75,8 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
         if (colon < 0) return Optional.empty();
         byte[] password = login.substring(colon + 1).getBytes(UTF_8);
         return known.holderOf(login.substring(0, colon))
-                .filter(holder -> isSecret(holder.key(), password)).map(Identities.KeyHolder::identity);
+                .filter(holder -> isSecret(holder.key(), password))
+                .map(Identities.KeyHolder::identity);
     }
 
     /** Compares in constant time for all passwords of a given length. */
@@ -73,7 +86,9 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
 
     private static Login as(Identity identity, boolean isAnonymous, Request request, boolean isSecure) {
         // After the proxy headers are cleaned, this one holds only the client's address.
-        String address = request.header("x-forwarded-for").orElseGet(() -> request.remoteAddress().getAddress().getHostAddress());
-        return new Login(Optional.of(new Caller(identity, isAnonymous, address, isSecure, request::header)), Optional.empty());
+        String address = request.header("x-forwarded-for")
+                .orElseGet(() -> request.remoteAddress().getAddress().getHostAddress());
+        return new Login(
+                Optional.of(new Caller(identity, isAnonymous, address, isSecure, request::header)), Optional.empty());
     }
 }

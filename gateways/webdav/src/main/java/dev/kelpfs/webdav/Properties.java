@@ -28,7 +28,9 @@ record Properties(DavTree tree) {
     private static final int MAX_DESCENDANTS = 20_000;
     /** Maximum size of a response for a whole tree, which is built in memory. */
     private static final int MAX_RESPONSE_CHARACTERS = 64 << 20;
-    private static final String BEGIN = "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<D:multistatus xmlns:D=\"DAV:\">\n";
+
+    private static final String BEGIN =
+            "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<D:multistatus xmlns:D=\"DAV:\">\n";
     private static final String END = "</D:multistatus>\n";
     private static final String TYPE = "application/xml; charset=utf-8";
 
@@ -41,18 +43,20 @@ record Properties(DavTree tree) {
         EntryPath path = call.path();
         Entry entry = tree.require(call, path);
         if (!tree.access().isVisible(call.caller(), path)) throw DavTree.denied(call, path);
-        Listing listing = new Listing(call, PropertyRequest.parse(call.document()), tree.locks().read());
+        Listing listing = new Listing(
+                call, PropertyRequest.parse(call.document()), tree.locks().read());
         Depth depth = EntryMode.isDirectory(entry) ? call.depth(Depth.INFINITY) : Depth.ZERO;
         StringBuilder out = new StringBuilder(BEGIN);
         write(listing, path, entry, out);
         switch (depth) {
-            case ZERO -> { }
+            case ZERO -> {}
             case ONE -> {
                 List<Entry> first = page(path, "");
                 writeAll(listing, path, first, out);
                 if (first.size() == PAGE) {
                     String last = first.getLast().getName();
-                    return Response.of(MULTI_STATUS).header("Content-Type", TYPE).stream(sink -> stream(listing, path, last, out, sink));
+                    return Response.of(MULTI_STATUS).header("Content-Type", TYPE).stream(
+                            sink -> stream(listing, path, last, out, sink));
                 }
             }
             case INFINITY -> {
@@ -60,11 +64,14 @@ record Properties(DavTree tree) {
                 collect(call, path, descendants);
                 for (Found found : descendants) {
                     write(listing, found.path, found.entry, out);
-                    if (out.length() > MAX_RESPONSE_CHARACTERS) throw new HttpException(403, "response is too large; use Depth: 1");
+                    if (out.length() > MAX_RESPONSE_CHARACTERS)
+                        throw new HttpException(403, "response is too large; use Depth: 1");
                 }
             }
         }
-        return Response.of(MULTI_STATUS).header("Content-Type", TYPE).body(out.append(END).toString());
+        return Response.of(MULTI_STATUS)
+                .header("Content-Type", TYPE)
+                .body(out.append(END).toString());
     }
 
     /** Streams the rest of a large directory as it is listed. */
@@ -113,15 +120,23 @@ record Properties(DavTree tree) {
         for (Found found : children) {
             descendants.add(found);
             if (descendants.size() > MAX_DESCENDANTS) {
-                throw new HttpException(403, "the tree has more than " + MAX_DESCENDANTS + " entries; list each directory with Depth: 1");
+                throw new HttpException(
+                        403,
+                        "the tree has more than " + MAX_DESCENDANTS + " entries; list each directory with Depth: 1");
             }
             if (EntryMode.isDirectory(found.entry)) collect(call, found.path, descendants);
         }
     }
 
     private void write(Listing listing, EntryPath path, Entry entry, StringBuilder out) {
-        listing.requested.write(new LiveProperties.Source(path, entry, DavTree.tag(entry), listing.locks, at ->
-                tree.urls().url(at, at.equals(path) && EntryMode.isDirectory(entry))), out);
+        listing.requested.write(
+                new LiveProperties.Source(
+                        path,
+                        entry,
+                        DavTree.tag(entry),
+                        listing.locks,
+                        at -> tree.urls().url(at, at.equals(path) && EntryMode.isDirectory(entry))),
+                out);
     }
 
     Response change(DavCall call) throws IOException {
@@ -137,9 +152,13 @@ record Properties(DavTree tree) {
                 return path;
             });
         }
-        StringBuilder out = new StringBuilder(BEGIN).append("<D:response><D:href>")
-                .append(XmlText.escape(tree.urls().url(path, EntryMode.isDirectory(entry)))).append("</D:href>");
+        StringBuilder out = new StringBuilder(BEGIN)
+                .append("<D:response><D:href>")
+                .append(XmlText.escape(tree.urls().url(path, EntryMode.isDirectory(entry))))
+                .append("</D:href>");
         update.write(out);
-        return Response.of(MULTI_STATUS).header("Content-Type", TYPE).body(out.append("</D:response>\n").append(END).toString());
+        return Response.of(MULTI_STATUS)
+                .header("Content-Type", TYPE)
+                .body(out.append("</D:response>\n").append(END).toString());
     }
 }

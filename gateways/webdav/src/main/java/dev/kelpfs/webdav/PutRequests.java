@@ -43,7 +43,8 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
         EntryPath path = call.path();
         tree.requireAllowed(call, Use.WRITE, path);
         if (request.headers().contains("content-range")) {
-            throw new HttpException(400, "partial uploads are not supported; send the whole file without Content-Range");
+            throw new HttpException(
+                    400, "partial uploads are not supported; send the whole file without Content-Range");
         }
         Optional<Long> modified = modified(request);
         String type = type(request, path);
@@ -64,7 +65,8 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
     }
 
     private void requireReplaceable(DavCall call, Optional<Entry> current) throws IOException {
-        if (current.filter(EntryMode::isDirectory).isPresent()) throw new HttpException(DIRECTORY, call.path() + " is a directory");
+        if (current.filter(EntryMode::isDirectory).isPresent())
+            throw new HttpException(DIRECTORY, call.path() + " is a directory");
         tree.requireParent(call.path());
         DavTree.requirePreconditions(call.request(), current);
         var locks = tree.locks().read();
@@ -77,32 +79,53 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
      *
      * @param bytes content length, or -1 if unknown
      */
-    Entry store(EntryPath path, InputStream content, long bytes, String type, Replacement replacement) throws IOException {
+    Entry store(EntryPath path, InputStream content, long bytes, String type, Replacement replacement)
+            throws IOException {
         WriteSpec terms = WriteSpec.of(type, bytes).placed(storage.place()).withChunksOf(storage.chunkBytes());
-        return tree.files().write(path, content, terms, written -> written, written ->
-                tree.files().change(List.of(path), changes -> {
-                    Optional<Entry> current = changes.find(path);
-                    Entry.Builder entry = replacement.of(current).setName(path.name()).clearChunks().clearContent().clearRemoteEntry()
-                            .addAllChunks(written.chunks());
-                    complete(entry.getAttributesBuilder(), current, written);
-                    Entry whole = entry.build();
-                    changes.put(path, whole);
-                    return whole;
-                }));
+        return tree.files()
+                .write(
+                        path,
+                        content,
+                        terms,
+                        written -> written,
+                        written -> tree.files().change(List.of(path), changes -> {
+                            Optional<Entry> current = changes.find(path);
+                            Entry.Builder entry = replacement
+                                    .of(current)
+                                    .setName(path.name())
+                                    .clearChunks()
+                                    .clearContent()
+                                    .clearRemoteEntry()
+                                    .addAllChunks(written.chunks());
+                            complete(entry.getAttributesBuilder(), current, written);
+                            Entry whole = entry.build();
+                            changes.put(path, whole);
+                            return whole;
+                        }));
     }
 
     private void complete(FuseAttributes.Builder attributes, Optional<Entry> current, WrittenContent data) {
         Instant now = tree.clock().instant();
-        attributes.setCtime(now.getEpochSecond()).setCtimeNs(now.getNano()).setFileSize(data.bytes()).setMd5(data.md5());
+        attributes
+                .setCtime(now.getEpochSecond())
+                .setCtimeNs(now.getNano())
+                .setFileSize(data.bytes())
+                .setMd5(data.md5());
         if (current.isEmpty() || attributes.getCrtime() == 0) attributes.setCrtime(now.getEpochSecond());
         if (current.isEmpty() || attributes.getFileMode() == 0) attributes.setFileMode(FILE_MODE);
     }
 
     /** Creates an entry for an empty file. */
     static Entry empty(EntryPath path, Instant now) {
-        return Entry.newBuilder().setName(path.name()).setAttributes(FuseAttributes.newBuilder()
-                .setFileMode(FILE_MODE).setMtime(now.getEpochSecond()).setMtimeNs(now.getNano())
-                .setCrtime(now.getEpochSecond()).setCtime(now.getEpochSecond())).build();
+        return Entry.newBuilder()
+                .setName(path.name())
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(FILE_MODE)
+                        .setMtime(now.getEpochSecond())
+                        .setMtimeNs(now.getNano())
+                        .setCrtime(now.getEpochSecond())
+                        .setCtime(now.getEpochSecond()))
+                .build();
     }
 
     /** Returns the modification time that sync clients supply, in seconds since the epoch. */
@@ -117,6 +140,8 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
 
     private static String type(Request request, EntryPath path) {
         String sent = request.header("content-type").orElse("");
-        return sent.isEmpty() || sent.startsWith("application/octet-stream") ? TypesByExtension.ofName(path.name()).orElse("") : sent;
+        return sent.isEmpty() || sent.startsWith("application/octet-stream")
+                ? TypesByExtension.ofName(path.name()).orElse("")
+                : sent;
     }
 }

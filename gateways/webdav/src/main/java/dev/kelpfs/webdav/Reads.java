@@ -32,12 +32,13 @@ record Reads(DavTree tree, RangeResponses ranges) {
         if (EntryMode.isDirectory(entry)) return page(call, path);
         tree.requireAllowed(call, Use.READ, path);
         Request request = call.request();
-        switch (Preconditions.check(request, DavTree.tag(entry), entry.getAttributes().getMtime())) {
+        switch (Preconditions.check(
+                request, DavTree.tag(entry), entry.getAttributes().getMtime())) {
             case NOT_MODIFIED -> {
                 return Response.of(304).header("ETag", DavTree.tag(entry));
             }
             case FAILED -> throw new HttpException(412, "the file has changed; its ETag is " + DavTree.tag(entry));
-            case PROCEED -> { }
+            case PROCEED -> {}
         }
         requireReadable(path, entry);
         boolean isRead = !request.method().name().equals("HEAD");
@@ -45,7 +46,8 @@ record Reads(DavTree tree, RangeResponses ranges) {
         return ranges.of(request, content, response -> {
             response.header("ETag", DavTree.tag(entry));
             ContentHeaders.lastModified(response, entry.getAttributes().getMtime());
-            ContentHeaders.typeAndName(response, path.name(), entry.getAttributes().getMime(), ResponseOptions.NONE);
+            ContentHeaders.typeAndName(
+                    response, path.name(), entry.getAttributes().getMime(), ResponseOptions.NONE);
             // Do not sniff the content type: a browser would run uploaded files as web pages.
             if (response.header("Content-Type").isEmpty()) response.header("Content-Type", OCTET_STREAM);
         });
@@ -59,7 +61,8 @@ record Reads(DavTree tree, RangeResponses ranges) {
     /** Returns a file's content, fetching it first if it is in remote storage. */
     static ContentSource content(DavTree tree, EntryPath path, Entry entry) throws IOException {
         Entry local = tree.files().fetch(path, entry);
-        if (!local.getContent().isEmpty()) return new InMemoryContent(local.getContent().toByteArray());
+        if (!local.getContent().isEmpty())
+            return new InMemoryContent(local.getContent().toByteArray());
         return tree.files().content(local.getChunksList(), EntryContent.size(local));
     }
 
@@ -84,16 +87,26 @@ record Reads(DavTree tree, RangeResponses ranges) {
             return entries.size() < MAX_LISTED;
         });
         String title = XmlText.escape(tree.urls().url(directory, true));
-        StringBuilder out = new StringBuilder("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>").append(title)
-                .append("</title></head>\n<body><h1>").append(title).append("</h1>\n<ul>\n");
+        StringBuilder out = new StringBuilder(
+                        "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>")
+                .append(title)
+                .append("</title></head>\n<body><h1>")
+                .append(title)
+                .append("</h1>\n<ul>\n");
         if (!directory.equals(tree.urls().root())) out.append("<li><a href=\"../\">../</a></li>\n");
         for (Entry entry : entries) {
             boolean isDirectory = EntryMode.isDirectory(entry);
             String url = tree.urls().url(directory.child(entry.getName()), isDirectory);
-            out.append("<li><a href=\"").append(XmlText.escape(url)).append("\">")
-                    .append(XmlText.escape(entry.getName())).append(isDirectory ? "/" : "").append("</a></li>\n");
+            out.append("<li><a href=\"")
+                    .append(XmlText.escape(url))
+                    .append("\">")
+                    .append(XmlText.escape(entry.getName()))
+                    .append(isDirectory ? "/" : "")
+                    .append("</a></li>\n");
         }
         if (entries.size() == MAX_LISTED) out.append("<li>… and more; use a WebDAV client to see all entries</li>\n");
-        return Response.of(200).header("Content-Type", "text/html; charset=utf-8").body(out.append("</ul></body></html>\n").toString());
+        return Response.of(200)
+                .header("Content-Type", "text/html; charset=utf-8")
+                .body(out.append("</ul></body></html>\n").toString());
     }
 }

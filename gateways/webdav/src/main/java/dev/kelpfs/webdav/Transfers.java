@@ -54,7 +54,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         else tree.requireAllowed(call, Use.READ, from);
         DavTree.requirePreconditions(call.request(), Optional.of(source));
         boolean isReplaced = checkDestination(call, from, to);
-        boolean isFile = !EntryMode.isDirectory(source) && tree.files().find(to).filter(EntryMode::isDirectory).isEmpty();
+        boolean isFile = !EntryMode.isDirectory(source)
+                && tree.files().find(to).filter(EntryMode::isDirectory).isEmpty();
         if (isFile) copyFile(from, source, to);
         else copyTree(call, from, source, to, isReplaced, depth == Depth.INFINITY);
         return Response.of(isReplaced ? REPLACED : CREATED);
@@ -64,7 +65,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
      * Copies a directory, or a file over a directory. Each file is written directly to its final path, because that
      * path's rules may forbid moving it afterwards.
      */
-    private void copyTree(DavCall call, EntryPath from, Entry source, EntryPath to, boolean isReplaced, boolean isDeep) throws IOException {
+    private void copyTree(DavCall call, EntryPath from, Entry source, EntryPath to, boolean isReplaced, boolean isDeep)
+            throws IOException {
         EntryPath old = temporarySibling(to);
         if (isReplaced) tree.files().rename(to, old);
         try {
@@ -73,7 +75,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
             try {
                 deleteCopies(from, to);
                 if (isReplaced) {
-                    if (tree.files().find(to).isPresent()) tree.files().rename(to, to.parent().child(to.name() + old.name()));
+                    if (tree.files().find(to).isPresent())
+                        tree.files().rename(to, to.parent().child(to.name() + old.name()));
                     tree.files().rename(old, to);
                 }
             } catch (IOException | RuntimeException cleanupFailure) {
@@ -111,7 +114,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         if (isDirectory || EntryMode.isDirectory(existing)) return isDirectory && EntryMode.isDirectory(existing);
         return EntryContent.size(source) == EntryContent.size(existing)
                 && source.getAttributes().getMtime() == existing.getAttributes().getMtime()
-                && source.getAttributes().getMtimeNs() == existing.getAttributes().getMtimeNs();
+                && source.getAttributes().getMtimeNs()
+                        == existing.getAttributes().getMtimeNs();
     }
 
     /**
@@ -146,7 +150,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
      * first.
      */
     private void moveEntry(EntryPath from, Entry source, EntryPath to, boolean isReplaced) throws IOException {
-        boolean isFile = !EntryMode.isDirectory(source) && tree.files().find(to).filter(EntryMode::isDirectory).isEmpty();
+        boolean isFile = !EntryMode.isDirectory(source)
+                && tree.files().find(to).filter(EntryMode::isDirectory).isEmpty();
         if (!isReplaced || isFile) {
             tree.files().rename(from, to);
             return;
@@ -204,8 +209,10 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
             uploads.store(to, content, bytes, source.getAttributes().getMime(), _ -> {
                 Entry.Builder copy = Entry.newBuilder().putAllExtended(source.getExtendedMap());
                 LockAttributes.ALL.forEach(copy::removeExtended);
-                copy.getAttributesBuilder().setMime(source.getAttributes().getMime())
-                        .setMtime(source.getAttributes().getMtime()).setMtimeNs(source.getAttributes().getMtimeNs());
+                copy.getAttributesBuilder()
+                        .setMime(source.getAttributes().getMime())
+                        .setMtime(source.getAttributes().getMtime())
+                        .setMtimeNs(source.getAttributes().getMtimeNs());
                 return copy;
             });
         }

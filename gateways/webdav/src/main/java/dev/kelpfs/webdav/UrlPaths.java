@@ -22,7 +22,8 @@ record UrlPaths(EntryPath root) {
      */
     EntryPath of(Request request) {
         // No client sends a fragment on purpose, and stripping it would modify the wrong file.
-        if (request.rawPath().indexOf('#') >= 0) throw new HttpException(400, "the path contains a fragment; encode # as %23");
+        if (request.rawPath().indexOf('#') >= 0)
+            throw new HttpException(400, "the path contains a fragment; encode # as %23");
         return entry(request.path());
     }
 
@@ -32,8 +33,8 @@ record UrlPaths(EntryPath root) {
      * @throws HttpException 400 if it is missing or invalid, 502 if it is on another server
      */
     EntryPath destination(Request request) {
-        String url = request.header("destination").orElseThrow(
-                () -> new HttpException(400, "missing Destination header; expected the target URL"));
+        String url = request.header("destination")
+                .orElseThrow(() -> new HttpException(400, "missing Destination header; expected the target URL"));
         return entry(decoded(localPath(request, url)));
     }
 
@@ -58,14 +59,17 @@ record UrlPaths(EntryPath root) {
         String host = path < 0 ? url.substring(authority + 3) : url.substring(authority + 3, path);
         boolean isSameHost = host.equalsIgnoreCase(request.header("host").orElse(""))
                 || host.equalsIgnoreCase(request.header("x-forwarded-host").orElse(""));
-        if (!isSameHost) throw new HttpException(BAD_GATEWAY, host + " is a different server; files can only be copied or moved within this server");
+        if (!isSameHost)
+            throw new HttpException(
+                    BAD_GATEWAY, host + " is a different server; files can only be copied or moved within this server");
         return path < 0 ? "/" : url.substring(path);
     }
 
     private static String decoded(String path) {
         int end = path.indexOf('?');
         return PercentCoding.decodePath(end < 0 ? path : path.substring(0, end))
-                .orElseThrow(() -> new HttpException(400, path + " contains a % that is not followed by two hex digits"));
+                .orElseThrow(
+                        () -> new HttpException(400, path + " contains a % that is not followed by two hex digits"));
     }
 
     private EntryPath entry(String path) {
@@ -79,7 +83,9 @@ record UrlPaths(EntryPath root) {
 
     /** Returns the encoded URL path, with a trailing slash for a directory. */
     String url(EntryPath path, boolean isDirectory) {
-        String relative = root.isRoot() ? path.toString() : path.toString().substring(root.toString().length());
+        String relative = root.isRoot()
+                ? path.toString()
+                : path.toString().substring(root.toString().length());
         String encoded = PercentCoding.encodePath(relative);
         return isDirectory && !encoded.endsWith("/") ? encoded + "/" : encoded;
     }

@@ -19,8 +19,13 @@ import java.util.Optional;
  * @param proxies proxies that are trusted to report client information
  */
 public record WebDavConfig(
-        ServerSettings server, Identities identities, EntryPath root, Optional<TlsSettings> https, boolean acceptsPlainLogins,
-        Storage storage, TrustedProxies proxies) {
+        ServerSettings server,
+        Identities identities,
+        EntryPath root,
+        Optional<TlsSettings> https,
+        boolean acceptsPlainLogins,
+        Storage storage,
+        TrustedProxies proxies) {
     /**
      * Data placement for new files. Path rules supply any unset values.
      *

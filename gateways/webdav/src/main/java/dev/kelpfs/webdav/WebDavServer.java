@@ -42,9 +42,11 @@ public final class WebDavServer {
      *
      * @throws IOException if a port cannot be bound, or the filer cannot be read
      */
-    public static Server start(WebDavConfig config, LocalFiles files, ServerEnvironment environment) throws IOException {
+    public static Server start(WebDavConfig config, LocalFiles files, ServerEnvironment environment)
+            throws IOException {
         FileTree tree = new LocalFileTree(files);
-        StoredIdentities identities = StoredIdentities.open(tree, config.identities(), environment.clock(), environment.random());
+        StoredIdentities identities =
+                StoredIdentities.open(tree, config.identities(), environment.clock(), environment.random());
         return Server.start(KIND, config.server(), environment, server -> wire(server, config, tree, identities));
     }
 
@@ -54,16 +56,21 @@ public final class WebDavServer {
      * @param filers filers that share a namespace; the first to respond is used
      * @throws IOException if no filer responds, or a port cannot be bound
      */
-    public static Server start(WebDavConfig config, List<ServerAddress> filers, ServerEnvironment environment) throws IOException {
+    public static Server start(WebDavConfig config, List<ServerAddress> filers, ServerEnvironment environment)
+            throws IOException {
         ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
-        ClientTls tls = new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
+        ClientTls tls =
+                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
         // The keys are not known until the server is built, which in turn needs the file tree.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
                 FilerClientOptions.of(filers).withTls(tls).forServer(),
-                id -> requireNonNull(keys.get()).map(key -> key.sign(id.toString())).orElse(""));
+                id -> requireNonNull(keys.get())
+                        .map(key -> key.sign(id.toString()))
+                        .orElse(""));
         try {
-            StoredIdentities identities = StoredIdentities.open(remote, config.identities(), environment.clock(), environment.random());
+            StoredIdentities identities =
+                    StoredIdentities.open(remote, config.identities(), environment.clock(), environment.random());
             return Server.start(KIND, config.server(), environment, server -> {
                 keys.set(Optional.of(server.access().volumeReads()));
                 server.onReload(() -> calls.replaceBy(server.access().calls()));
@@ -76,10 +83,15 @@ public final class WebDavServer {
         }
     }
 
-    private static void wire(ServerBuilder server, WebDavConfig config, FileTree files, StoredIdentities identities) throws IOException {
+    private static void wire(ServerBuilder server, WebDavConfig config, FileTree files, StoredIdentities identities)
+            throws IOException {
         ServerEnvironment environment = server.environment();
-        DavTree tree = new DavTree(files, new UrlPaths(config.root()), new FileAccess(files, identities, environment.clock()),
-                new StoredLocks(files, environment.clock()), environment.clock());
+        DavTree tree = new DavTree(
+                files,
+                new UrlPaths(config.root()),
+                new FileAccess(files, identities, environment.clock()),
+                new StoredLocks(files, environment.clock()),
+                environment.clock());
         ensureRoot(tree);
         Reads reads = new Reads(tree, new RangeResponses(RangeRules.STANDARD, environment.random()));
         PutRequests uploads = new PutRequests(tree, config.storage());
@@ -88,17 +100,30 @@ public final class WebDavServer {
         Properties properties = new Properties(tree);
         LockRequests locks = new LockRequests(tree, environment.random());
         DavHandler handler = new DavHandler(
-                tree, new Logins(identities, config.https().isPresent(), config.acceptsPlainLogins(), config.proxies()),
+                tree,
+                new Logins(identities, config.https().isPresent(), config.acceptsPlainLogins(), config.proxies()),
                 Map.ofEntries(
-                        Map.entry("GET", reads::get), Map.entry("HEAD", reads::get), Map.entry("PUT", uploads::put),
-                        Map.entry("MKCOL", directories::create), Map.entry("DELETE", directories::delete),
-                        Map.entry("COPY", transfers::copy), Map.entry("MOVE", transfers::move),
-                        Map.entry("PROPFIND", properties::find), Map.entry("PROPPATCH", properties::change),
-                        Map.entry("LOCK", locks::lock), Map.entry("UNLOCK", locks::unlock)));
-        Optional<Tls> tls = config.https().isEmpty() ? Optional.empty()
-                : server.addPart(CertificateRefresh.start(config.https().get(), "webdav", server.environment().ticker())).server();
+                        Map.entry("GET", reads::get),
+                        Map.entry("HEAD", reads::get),
+                        Map.entry("PUT", uploads::put),
+                        Map.entry("MKCOL", directories::create),
+                        Map.entry("DELETE", directories::delete),
+                        Map.entry("COPY", transfers::copy),
+                        Map.entry("MOVE", transfers::move),
+                        Map.entry("PROPFIND", properties::find),
+                        Map.entry("PROPPATCH", properties::change),
+                        Map.entry("LOCK", locks::lock),
+                        Map.entry("UNLOCK", locks::unlock)));
+        Optional<Tls> tls = config.https().isEmpty()
+                ? Optional.empty()
+                : server.addPart(CertificateRefresh.start(
+                                config.https().get(),
+                                "webdav",
+                                server.environment().ticker()))
+                        .server();
         server.withoutGrpc();
-        server.http(Routes.builder().fallback(EventLoopHandler.blocking(handler)).build(),
+        server.http(
+                Routes.builder().fallback(EventLoopHandler.blocking(handler)).build(),
                 options -> options.withErrors(ErrorResponses.plainText()).withTls(tls));
         server.listen();
     }
@@ -107,7 +132,8 @@ public final class WebDavServer {
         EntryPath root = tree.urls().root();
         if (root.isRoot() || tree.files().find(root).isPresent()) return;
         tree.files().change(List.of(root), changes -> {
-            if (changes.find(root).isEmpty()) changes.put(root, Directories.directory(root, tree.clock().instant()));
+            if (changes.find(root).isEmpty())
+                changes.put(root, Directories.directory(root, tree.clock().instant()));
             return root;
         });
     }

@@ -26,10 +26,10 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Runs real clients against an in-process WebDAV server. Tests are skipped if their client is not installed. */
 @ExtendWith(TestDirectories.class)
 class WebDavServerIT {
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static ClusterRuntime runtime;
     private static Cluster cluster;
     private static int port;
@@ -63,7 +64,8 @@ class WebDavServerIT {
                 .add(ClusterBuilder.master(directory.resolve("master"), identity()))
                 .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), identity()))
                 .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
-                .add(context -> WebDavServer.start(new WebDavConfig(LOOPBACK, Identities.NONE), context.files(), context.environment()))
+                .add(context -> WebDavServer.start(
+                        new WebDavConfig(LOOPBACK, Identities.NONE), context.files(), context.environment()))
                 .start();
         port = cluster.members().getLast().address().httpPort();
     }
@@ -84,8 +86,10 @@ class WebDavServerIT {
     }
 
     /** Sends a request; {@code headers} alternates names and values. */
-    private static HttpResponse<String> send(String method, String url, String body, String... headers) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).timeout(Await.MAX_TIMEOUT)
+    private static HttpResponse<String> send(String method, String url, String body, String... headers)
+            throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
+                .timeout(Await.MAX_TIMEOUT)
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         if (headers.length > 0) request.headers(headers);
         return HTTP.send(request.build(), BodyHandlers.ofString());
@@ -101,10 +105,17 @@ class WebDavServerIT {
 
     private static void setReadOnly(String prefix) throws IOException {
         String rules = "{\"locations\": [{\"locationPrefix\": \"" + prefix + "\", \"readOnly\": true}]}";
-        Entry file = Entry.newBuilder().setName("filer.conf").setContent(ByteString.copyFromUtf8(rules))
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length())).build();
-        try (FilerClient filer = FilerClient.connect(FilerClientOptions.of(cluster.filer().address()))) {
-            filer.create(CreateEntryRequest.newBuilder().setDirectory("/etc/seaweedfs").setEntry(file).build());
+        Entry file = Entry.newBuilder()
+                .setName("filer.conf")
+                .setContent(ByteString.copyFromUtf8(rules))
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length()))
+                .build();
+        try (FilerClient filer =
+                FilerClient.connect(FilerClientOptions.of(cluster.filer().address()))) {
+            filer.create(CreateEntryRequest.newBuilder()
+                    .setDirectory("/etc/seaweedfs")
+                    .setEntry(file)
+                    .build());
         }
     }
 
@@ -127,15 +138,25 @@ class WebDavServerIT {
         Files.write(source.resolve("ü#%&.bin"), new Seed(37).bytes(3_000_000));
         Files.createFile(source.resolve("empty"));
         ClientPrograms remote = programs.with(Map.of(
-                "RCLONE_CONFIG", work.resolve("none").toString(), "RCLONE_CONFIG_K_TYPE", "webdav", "RCLONE_CONFIG_K_URL", dav(""),
-                "RCLONE_CONFIG_K_VENDOR", "owncloud"));
+                "RCLONE_CONFIG",
+                work.resolve("none").toString(),
+                "RCLONE_CONFIG_K_TYPE",
+                "webdav",
+                "RCLONE_CONFIG_K_URL",
+                dav(""),
+                "RCLONE_CONFIG_K_VENDOR",
+                "owncloud"));
         remote.succeeds("rclone", "copy", "source", "k:rclone");
         remote.succeeds("rclone", "check", "--download", "source", "k:rclone");
         remote.succeeds("rclone", "moveto", "k:rclone/a b", "k:rclone/c");
         remote.succeeds("rclone", "copy", "k:rclone/c", "back");
         assertThat(work.resolve("back/ü#%&.bin")).hasSameBinaryContentAs(source.resolve("ü#%&.bin"));
-        assertThat(Files.getLastModifiedTime(work.resolve("back/empty")).toInstant().getEpochSecond())
-                .isEqualTo(Files.getLastModifiedTime(source.resolve("empty")).toInstant().getEpochSecond());
+        assertThat(Files.getLastModifiedTime(work.resolve("back/empty"))
+                        .toInstant()
+                        .getEpochSecond())
+                .isEqualTo(Files.getLastModifiedTime(source.resolve("empty"))
+                        .toInstant()
+                        .getEpochSecond());
     }
 
     @Test
@@ -149,9 +170,12 @@ class WebDavServerIT {
             out.write(new byte[5_000_000]);
         }
         assertThat(programs.succeeds("curl", "-s", dav("precious"))).isEqualTo("the old content");
-        assertThat(programs.succeeds("curl", "-s", "-r", "4-6", dav("precious"))).isEqualTo("old");
+        assertThat(programs.succeeds("curl", "-s", "-r", "4-6", dav("precious")))
+                .isEqualTo("old");
         for (String condition : List.of("If-Match: \"other\"", "If-None-Match: *", "If: (<urn:uuid:none>)")) {
-            assertThat(status("-H", condition, "-T", "old", dav("precious"))).as(condition).isEqualTo("412");
+            assertThat(status("-H", condition, "-T", "old", dav("precious")))
+                    .as(condition)
+                    .isEqualTo("412");
         }
     }
 
@@ -165,10 +189,15 @@ class WebDavServerIT {
         copyWithConcurrentWrite("copied/first");
         assertThat(code("GET", "copied/first", "")).isEqualTo(200);
         copyWithConcurrentWrite("copied/second");
-        assertThat(code("GET", "copied/first", "")).as("the destination that would have been replaced").isEqualTo(200);
+        assertThat(code("GET", "copied/first", ""))
+                .as("the destination that would have been replaced")
+                .isEqualTo(200);
         assertThat(code("GET", "copied/a0", "")).as("a copied file").isEqualTo(404);
-        List<String> places = Pattern.compile("copied[.]webdav-[0-9a-f]{16}").matcher(send("GET", filer(""), "").body())
-                .results().map(MatchResult::group).toList();
+        List<String> places = Pattern.compile("copied[.]webdav-[0-9a-f]{16}")
+                .matcher(send("GET", filer(""), "").body())
+                .results()
+                .map(MatchResult::group)
+                .toList();
         assertThat(places).as("directory holding the concurrently written file").isNotEmpty();
         assertThat(code("GET", places.getFirst() + "/second", "")).isEqualTo(200);
     }
@@ -179,8 +208,7 @@ class WebDavServerIT {
             FutureTask<Integer> copy = new FutureTask<>(() -> code("COPY", "copies", "", "Destination", dav("copied")));
             Thread.startVirtualThread(copy);
             while (!copy.isDone() && !isStored) {
-                isStored = code("GET", "copied/a0", "") == 200
-                        && code("PUT", path, "own") == 201;
+                isStored = code("GET", "copied/a0", "") == 200 && code("PUT", path, "own") == 201;
             }
             assertThat(copy.get()).isEqualTo(403);
         }
@@ -198,7 +226,13 @@ class WebDavServerIT {
         assertThat(content("file")).isEqualTo("second");
         HttpResponse<String> head = send("HEAD", dav("file"), "");
         assertThat(head.headers().firstValue("Content-Length")).hasValue("6");
-        assertThat(code("GET", "file", "", "If-None-Match", head.headers().firstValue("ETag").orElseThrow())).isEqualTo(304);
+        assertThat(code(
+                        "GET",
+                        "file",
+                        "",
+                        "If-None-Match",
+                        head.headers().firstValue("ETag").orElseThrow()))
+                .isEqualTo(304);
         assertThat(code("GET", "file", "", "Range", "bytes=100-")).isEqualTo(416);
         assertThat(code("PUT", "file", "x", "Content-Range", "bytes 0-0/6")).isEqualTo(400);
         assertThat(code("DELETE", "file", "")).isEqualTo(204);
@@ -226,8 +260,12 @@ class WebDavServerIT {
         code("PUT", "origin", "new");
         code("PUT", "target", "old");
         for (String method : List.of("COPY", "MOVE")) {
-            assertThat(code(method, "origin", "", "Destination", dav("target"), "Overwrite", "F")).as(method).isEqualTo(412);
-            assertThat(code(method, "absent", "", "Destination", dav("target"))).as(method).isEqualTo(404);
+            assertThat(code(method, "origin", "", "Destination", dav("target"), "Overwrite", "F"))
+                    .as(method)
+                    .isEqualTo(412);
+            assertThat(code(method, "absent", "", "Destination", dav("target")))
+                    .as(method)
+                    .isEqualTo(404);
         }
         assertThat(content("target")).isEqualTo("old");
         assertThat(code("COPY", "origin", "", "Destination", dav("duplicate"))).isEqualTo(201);
@@ -240,16 +278,19 @@ class WebDavServerIT {
     void customPropertiesAreStored() throws Exception {
         code("PUT", "tagged", "x");
         assertThat(code("PROPPATCH", "tagged", """
-                <propertyupdate xmlns="DAV:"><set><prop><color xmlns="urn:test">teal</color></prop></set></propertyupdate>"""))
-                .isEqualTo(207);
+                <propertyupdate xmlns="DAV:"><set><prop><color xmlns="urn:test">teal</color></prop></set></propertyupdate>""")).isEqualTo(207);
         assertThat(send("PROPFIND", dav("tagged"), "", "Depth", "0").body()).contains("urn:test", "teal");
     }
 
     @Test
     void exclusiveLockRejectsWritesWithoutToken() throws Exception {
-        String lock = "<lockinfo xmlns=\"DAV:\"><lockscope><exclusive/></lockscope><locktype><write/></locktype></lockinfo>";
+        String lock =
+                "<lockinfo xmlns=\"DAV:\"><lockscope><exclusive/></lockscope><locktype><write/></locktype></lockinfo>";
         code("PUT", "locked", "old");
-        String token = send("LOCK", dav("locked"), lock).headers().firstValue("Lock-Token").orElseThrow();
+        String token = send("LOCK", dav("locked"), lock)
+                .headers()
+                .firstValue("Lock-Token")
+                .orElseThrow();
         assertThat(code("LOCK", "locked", lock)).isEqualTo(423);
         assertThat(code("PUT", "locked", "other")).isEqualTo(423);
         assertThat(code("DELETE", "locked", "")).isEqualTo(423);

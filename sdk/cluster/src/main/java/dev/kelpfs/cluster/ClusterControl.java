@@ -54,7 +54,9 @@ public final class ClusterControl implements Function<List<String>, Map<String, 
                 case "stop" -> stop(request.get(1));
                 case "volumes" -> change(running(request.get(1)), request.get(2));
                 case "master" -> changeMaster(running(request.get(1)), request.get(2));
-                default -> throw new IllegalArgumentException("expected start, stop, volumes or master, got " + request.getFirst());
+                default ->
+                    throw new IllegalArgumentException(
+                            "expected start, stop, volumes or master, got " + request.getFirst());
             };
         } catch (IOException failed) {
             throw new UncheckedIOException(failed.getMessage(), failed);
@@ -62,7 +64,8 @@ public final class ClusterControl implements Function<List<String>, Map<String, 
     }
 
     private Map<String, String> start(Path directory, List<String> buckets) throws IOException {
-        LocalCluster cluster = new LocalCluster(runtimes, directory, buckets, new AccessKey(random(ID_BYTES), random(SECRET_BYTES)));
+        LocalCluster cluster =
+                new LocalCluster(runtimes, directory, buckets, new AccessKey(random(ID_BYTES), random(SECRET_BYTES)));
         String number = Integer.toString(lastNumber.incrementAndGet());
         clusters.put(number, cluster);
         Map<String, String> reply = new LinkedHashMap<>();

@@ -26,6 +26,7 @@ final class LocalCluster implements AutoCloseable {
      * Grows one volume at a time, because each bucket has dedicated volumes and tests use many buckets with few files.
      */
     private static final GrowthSettings ONE_VOLUME = new GrowthSettings(1, 1, 1, 1, 0.9, false, false);
+
     private static final int MAX_VOLUMES = 10_000;
     private static final int MAX_WRITABLE_POLLS = 600;
     private static final long POLL_INTERVAL_NANOS = 50_000_000;
@@ -44,12 +45,16 @@ final class LocalCluster implements AutoCloseable {
     LocalCluster(ClusterRuntime runtime, Path directory, List<String> buckets, AccessKey key) throws IOException {
         this.disk = new FillableDisk(runtime.disk());
         this.key = key;
-        S3Config s3 = new S3Config(LOOPBACK, Identities.NONE.with(key, Identity.administrator("test"))).withBuckets(buckets);
+        S3Config s3 =
+                new S3Config(LOOPBACK, Identities.NONE.with(key, Identity.administrator("test"))).withBuckets(buckets);
         this.cluster = new ClusterBuilder(runtime::environment)
                 .add(ClusterBuilder.master(directory, config -> config.withGrowth(ONE_VOLUME)))
-                .add(ClusterBuilder.volumeServer(directory, config -> config.withMaxVolumes(MAX_VOLUMES)), () -> runtime.environment(disk))
+                .add(
+                        ClusterBuilder.volumeServer(directory, config -> config.withMaxVolumes(MAX_VOLUMES)),
+                        () -> runtime.environment(disk))
                 .add(ClusterBuilder.filer(directory, config -> FilerConfig.inMemory(config.server(), config.masters())))
-                .add(context -> S3Server.start(s3, context.files(), context.environment()).server())
+                .add(context -> S3Server.start(s3, context.files(), context.environment())
+                        .server())
                 .start();
     }
 
@@ -81,11 +86,14 @@ final class LocalCluster implements AutoCloseable {
     private void awaitWritable() throws IOException {
         HttpURLConnection last = null;
         for (int i = 0; i < MAX_WRITABLE_POLLS; i++) {
-            last = (HttpURLConnection) URI.create("http://" + master().http() + "/dir/assign").toURL().openConnection();
+            last = (HttpURLConnection) URI.create("http://" + master().http() + "/dir/assign")
+                    .toURL()
+                    .openConnection();
             if (last.getResponseCode() == HttpURLConnection.HTTP_OK) return;
             LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
-        throw new IOException("the volume server did not re-register with the master: status " + (last == null ? 0 : last.getResponseCode()));
+        throw new IOException("the volume server did not re-register with the master: status "
+                + (last == null ? 0 : last.getResponseCode()));
     }
 
     /**

@@ -11,7 +11,8 @@ import java.util.Map;
  * set only for that moment, because the host application may use its own Netty.
  */
 final class NettySettings {
-    private static final Map<String, String> SETTINGS = Map.of("io.netty.transport.noNative", "true", "io.netty.jfr.enabled", "false");
+    private static final Map<String, String> SETTINGS =
+            Map.of("io.netty.transport.noNative", "true", "io.netty.jfr.enabled", "false");
 
     private NettySettings() {}
 

@@ -15,7 +15,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 /** Tests an application that stores photos using the S3 client that Spring creates. */
 @SpringBootTest
 class PhotosApplicationTest {
-    @Autowired S3Client s3;
+    @Autowired
+    S3Client s3;
 
     @SpringBootApplication
     static class PhotosApplication {}
@@ -32,6 +33,9 @@ class PhotosApplicationTest {
     void aPhotoIsStoredAndReadBack() {
         s3.putObject(request -> request.bucket("photos").key("reef.jpg"), RequestBody.fromString("blue"));
 
-        assertEquals("blue", s3.getObjectAsBytes(request -> request.bucket("photos").key("reef.jpg")).asUtf8String());
+        assertEquals(
+                "blue",
+                s3.getObjectAsBytes(request -> request.bucket("photos").key("reef.jpg"))
+                        .asUtf8String());
     }
 }

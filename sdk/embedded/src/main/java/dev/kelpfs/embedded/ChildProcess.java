@@ -37,13 +37,27 @@ final class ChildProcess implements Function<List<String>, Map<String, String>> 
     static ChildProcess start() {
         Path java = NewerJava.find();
         try {
-            String jar = Path.of(ChildProcess.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+            String jar = Path.of(ChildProcess.class
+                            .getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .toString();
             return new ChildProcess(new ProcessBuilder(
-                    java.toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m", "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow", "-cp", jar, ChildProcess.class.getName())
-                    .redirectError(ProcessBuilder.Redirect.INHERIT).start());
+                            java.toString(),
+                            "-XX:TieredStopAtLevel=1",
+                            "-XX:+UseSerialGC",
+                            "-Xmx512m",
+                            "--enable-native-access=ALL-UNNAMED",
+                            "--sun-misc-unsafe-memory-access=allow",
+                            "-cp",
+                            jar,
+                            ChildProcess.class.getName())
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start());
         } catch (IOException | URISyntaxException failed) {
-            throw new IllegalStateException("failed to start the Kelp servers with " + java + ": " + failed.getMessage(), failed);
+            throw new IllegalStateException(
+                    "failed to start the Kelp servers with " + java + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -61,7 +75,8 @@ final class ChildProcess implements Function<List<String>, Map<String, String>> 
         System.exit(0);
     }
 
-    private static Map<String, String> respond(Function<List<String>, Map<String, String>> servers, List<String> request) {
+    private static Map<String, String> respond(
+            Function<List<String>, Map<String, String>> servers, List<String> request) {
         try {
             return servers.apply(request);
         } catch (RuntimeException failure) {
@@ -94,11 +109,17 @@ final class ChildProcess implements Function<List<String>, Map<String, String>> 
     }
 
     private static String encode(List<String> words) {
-        return String.join(" ", words.stream().map(word -> URLEncoder.encode(word, StandardCharsets.UTF_8)).toList());
+        return String.join(
+                " ",
+                words.stream()
+                        .map(word -> URLEncoder.encode(word, StandardCharsets.UTF_8))
+                        .toList());
     }
 
     private static List<String> decode(String line) {
         if (line.isEmpty()) return List.of();
-        return List.of(line.split(" ", -1)).stream().map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8)).toList();
+        return List.of(line.split(" ", -1)).stream()
+                .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
+                .toList();
     }
 }

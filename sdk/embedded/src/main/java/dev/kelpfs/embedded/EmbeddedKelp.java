@@ -28,6 +28,7 @@ public final class EmbeddedKelp implements AutoCloseable {
     private final Map<String, String> addresses;
     private final Faults faults = new Faults(this);
     private final Thread shutdownHook = new Thread(this::shutdown, "kelp-exit");
+
     @GuardedBy("this")
     private boolean closed;
 

@@ -103,7 +103,8 @@ public final class Faults {
         try {
             known = FaultyNetwork.to(kelp.endpoint());
         } catch (IOException noPort) {
-            throw new UncheckedIOException("failed to bind a port for the fault injection proxy: " + noPort.getMessage(), noPort);
+            throw new UncheckedIOException(
+                    "failed to bind a port for the fault injection proxy: " + noPort.getMessage(), noPort);
         }
         network = known;
         return known;

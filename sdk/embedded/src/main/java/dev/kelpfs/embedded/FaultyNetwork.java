@@ -24,6 +24,7 @@ final class FaultyNetwork implements AutoCloseable {
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     /** Response bytes that may still pass before truncation; counted down by the connection that forwards them. */
     private final AtomicLong breakAfter = new AtomicLong(NEVER);
+
     private volatile long delayMillis;
     private volatile boolean cut;
 

@@ -31,12 +31,16 @@ final class NewerJava {
             Path java = home.resolve("bin/java");
             if (version(home) >= Servers.MIN_JAVA_VERSION && Files.isExecutable(java)) return java;
         }
-        throw new IllegalStateException("the Kelp servers require Java " + Servers.MIN_JAVA_VERSION + " or later; this JVM is Java " + Runtime.version().feature() + " and no newer one was found. Install JDK " + Servers.MIN_JAVA_VERSION + ", or set " + VARIABLE + " or -D" + PROPERTY + " to its directory");
+        throw new IllegalStateException("the Kelp servers require Java " + Servers.MIN_JAVA_VERSION
+                + " or later; this JVM is Java " + Runtime.version().feature()
+                + " and no newer one was found. Install JDK " + Servers.MIN_JAVA_VERSION + ", or set " + VARIABLE
+                + " or -D" + PROPERTY + " to its directory");
     }
 
     private static List<Path> homes() {
         List<Path> homes = new ArrayList<>();
-        for (String configured : new String[] {System.getProperty(PROPERTY), System.getenv(VARIABLE), System.getenv("JAVA_HOME")}) {
+        for (String configured :
+                new String[] {System.getProperty(PROPERTY), System.getenv(VARIABLE), System.getenv("JAVA_HOME")}) {
             if (configured != null && !configured.isEmpty()) homes.add(Path.of(configured));
         }
         System.getenv().forEach((name, value) -> {
@@ -44,8 +48,13 @@ final class NewerJava {
         });
         Path user = Path.of(System.getProperty("user.home", ""));
         for (Path parent : List.of(
-                Path.of("/usr/lib/jvm"), Path.of("/usr/java"), Path.of("/opt/java"), Path.of("/opt"),
-                user.resolve(".sdkman/candidates/java"), user.resolve(".jdks"), user.resolve(".gradle/jdks"),
+                Path.of("/usr/lib/jvm"),
+                Path.of("/usr/java"),
+                Path.of("/opt/java"),
+                Path.of("/opt"),
+                user.resolve(".sdkman/candidates/java"),
+                user.resolve(".jdks"),
+                user.resolve(".gradle/jdks"),
                 Path.of("/Library/Java/JavaVirtualMachines"))) {
             homes.addAll(candidatesIn(parent));
         }
@@ -74,7 +83,8 @@ final class NewerJava {
         try (InputStream in = Files.newInputStream(release)) {
             properties.load(in);
             return Optional.ofNullable(properties.getProperty("JAVA_VERSION"))
-                    .map(text -> Runtime.Version.parse(text.replace("\"", "")).feature()).orElse(0);
+                    .map(text -> Runtime.Version.parse(text.replace("\"", "")).feature())
+                    .orElse(0);
         } catch (IOException | IllegalArgumentException unreadable) {
             return 0;
         }

@@ -70,15 +70,19 @@ final class ServerClasses extends ClassLoader {
     private static ServerClasses open() {
         URL found = ServerClasses.class.getClassLoader().getResource(PREFIX + path(CONTROL));
         if (found == null) {
-            throw new IllegalStateException("the server classes are missing from the kelp-embedded jar; was it repackaged without them?");
+            throw new IllegalStateException(
+                    "the server classes are missing from the kelp-embedded jar; was it repackaged without them?");
         }
         try {
             JarURLConnection connection = (JarURLConnection) found.openConnection();
             connection.setUseCaches(false);
             String text = found.toString();
-            return new ServerClasses(connection.getJarFile(), text.substring(0, text.length() - path(CONTROL).length()));
+            return new ServerClasses(
+                    connection.getJarFile(),
+                    text.substring(0, text.length() - path(CONTROL).length()));
         } catch (IOException failed) {
-            throw new UncheckedIOException("failed to read the Kelp server classes from " + found + ": " + failed.getMessage(), failed);
+            throw new UncheckedIOException(
+                    "failed to read the Kelp server classes from " + found + ": " + failed.getMessage(), failed);
         }
     }
 

@@ -29,7 +29,8 @@ final class Servers {
     static Map<String, String> call(List<String> request) {
         Function<List<String>, Map<String, String>> target;
         synchronized (LOCK) {
-            if (control == null) control = Runtime.version().feature() >= MIN_JAVA_VERSION ? ServerClasses.load() : ChildProcess.start();
+            if (control == null)
+                control = Runtime.version().feature() >= MIN_JAVA_VERSION ? ServerClasses.load() : ChildProcess.start();
             target = control;
         }
         return target.apply(request);

@@ -24,6 +24,7 @@ final class TemporaryDirectory implements AutoCloseable {
      * Prefix of this JVM's directories, which cleanup skips: opening and closing the lock file would release the lock.
      */
     private static final String OWN_PREFIX = PREFIX + ProcessHandle.current().pid() + "-";
+
     private static final String LOCK_FILE = "in-use";
 
     private final Path root;
@@ -42,7 +43,8 @@ final class TemporaryDirectory implements AutoCloseable {
     static TemporaryDirectory create() {
         try {
             Path root = Files.createTempDirectory(OWN_PREFIX);
-            FileChannel lock = FileChannel.open(root.resolve(LOCK_FILE), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            FileChannel lock =
+                    FileChannel.open(root.resolve(LOCK_FILE), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             lock.lock();
             Files.createDirectory(root.resolve("data"));
             deleteAbandoned(root);
@@ -89,7 +91,8 @@ final class TemporaryDirectory implements AutoCloseable {
             lock.close();
             delete(root);
         } catch (IOException failed) {
-            throw new UncheckedIOException("failed to delete the Kelp data in " + root + ": " + failed.getMessage(), failed);
+            throw new UncheckedIOException(
+                    "failed to delete the Kelp data in " + root + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -103,7 +106,8 @@ final class TemporaryDirectory implements AutoCloseable {
                 }
 
                 @Override
-                public FileVisitResult postVisitDirectory(Path emptied, @Nullable IOException failed) throws IOException {
+                public FileVisitResult postVisitDirectory(Path emptied, @Nullable IOException failed)
+                        throws IOException {
                     if (failed != null) throw failed;
                     Files.deleteIfExists(emptied);
                     return FileVisitResult.CONTINUE;

@@ -14,7 +14,8 @@ final class AmazonClient {
         return S3Client.builder()
                 .endpointOverride(kelp.endpoint())
                 .region(Region.of(kelp.region()))
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(kelp.accessKey(), kelp.secretKey())))
+                .credentialsProvider(StaticCredentialsProvider.create(
+                        AwsBasicCredentials.create(kelp.accessKey(), kelp.secretKey())))
                 .forcePathStyle(true)
                 .build();
     }

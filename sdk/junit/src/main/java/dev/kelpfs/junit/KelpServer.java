@@ -37,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code kelp-client} is on the class path. With {@code kelp-nio}, a {@code Path} parameter resolves to the first
  * bucket. Thread-safe.
  */
-public final class KelpServer implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
+public final class KelpServer
+        implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
     /** Client factories, keyed by class name because only some of the client libraries may be on the class path. */
     private static final Map<String, Function<EmbeddedKelp, AutoCloseable>> CLIENTS = Map.of(
             "software.amazon.awssdk.services.s3.S3Client", kelp -> AmazonClient.of(kelp),
@@ -50,6 +51,7 @@ public final class KelpServer implements BeforeAllCallback, AfterAllCallback, Be
     /** Number of active classes and tests. Nested ones start before the enclosing one ends. */
     @GuardedBy("this")
     private int users;
+
     @GuardedBy("this")
     private @Nullable EmbeddedKelp running;
     /** Clients that have been injected, by class name. */
@@ -152,7 +154,8 @@ public final class KelpServer implements BeforeAllCallback, AfterAllCallback, Be
     @Override
     public synchronized Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         if (type(parameter).equals(DIRECTORY)) return directory();
-        return clients.computeIfAbsent(type(parameter), type -> requireNonNull(CLIENTS.get(type)).apply(kelp()));
+        return clients.computeIfAbsent(
+                type(parameter), type -> requireNonNull(CLIENTS.get(type)).apply(kelp()));
     }
 
     /** Returns the first bucket, or the root directory if there are no buckets. */

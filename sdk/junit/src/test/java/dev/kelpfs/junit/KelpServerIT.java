@@ -34,7 +34,8 @@ class KelpServerIT {
     private static final String BUCKET = "photos";
     private static final int LARGE_BYTES = 3 << 20;
 
-    @RegisterExtension static final KelpServer KELP = KelpServer.withBuckets(BUCKET);
+    @RegisterExtension
+    static final KelpServer KELP = KelpServer.withBuckets(BUCKET);
 
     @Test
     void storesFilesByPathAndById(S3Client s3, KelpClient ids, Path photos) throws IOException {
@@ -43,14 +44,17 @@ class KelpServerIT {
         StoredFile stored = ids.put(NewFile.of("green".getBytes(StandardCharsets.UTF_8)), Placement.DEFAULT);
 
         assertThat(read(s3, "2026/reef.jpg")).isEqualTo("blue");
-        assertThat(ids.get(stored.id()).orElseThrow().readAll()).asString(StandardCharsets.UTF_8).isEqualTo("green");
+        assertThat(ids.get(stored.id()).orElseThrow().readAll())
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("green");
     }
 
     @Test
     void secondServerIsIsolatedAndCleansUp() {
         URI endpoint;
         Path data;
-        try (EmbeddedKelp other = EmbeddedKelp.start("others"); S3Client s3 = AmazonClient.of(other)) {
+        try (EmbeddedKelp other = EmbeddedKelp.start("others");
+                S3Client s3 = AmazonClient.of(other)) {
             endpoint = other.endpoint();
             data = other.directory();
             assertThat(s3.listBuckets().buckets()).extracting(Bucket::name).containsExactly("others");
@@ -59,10 +63,11 @@ class KelpServerIT {
 
         assertThat(data).doesNotExist();
         assertThatThrownBy(() -> {
-            try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()));
-            }
-        }).isInstanceOf(IOException.class);
+                    try (Socket socket = new Socket()) {
+                        socket.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()));
+                    }
+                })
+                .isInstanceOf(IOException.class);
     }
 
     @Test
@@ -71,8 +76,10 @@ class KelpServerIT {
             put(s3, "kept", "x".repeat(LARGE_BYTES));
             try (Fault outage = KELP.faults().volumeServerDown()) {
                 assertThat(outage).isNotNull();
-                assertThatThrownBy(() -> read(s3, "kept")).isInstanceOfSatisfying(S3Exception.class,
-                        rejected -> assertThat(rejected.statusCode()).isBetween(500, 599));
+                assertThatThrownBy(() -> read(s3, "kept"))
+                        .isInstanceOfSatisfying(
+                                S3Exception.class,
+                                rejected -> assertThat(rejected.statusCode()).isBetween(500, 599));
             }
 
             assertThat(read(s3, "kept")).hasSize(LARGE_BYTES);
@@ -85,7 +92,8 @@ class KelpServerIT {
             put(s3, "old", "still here");
             try (Fault full = KELP.faults().diskFull()) {
                 assertThat(full).isNotNull();
-                assertThatThrownBy(() -> put(s3, "new", "x".repeat(LARGE_BYTES))).isInstanceOf(S3Exception.class);
+                assertThatThrownBy(() -> put(s3, "new", "x".repeat(LARGE_BYTES)))
+                        .isInstanceOf(S3Exception.class);
                 assertThat(read(s3, "old")).isEqualTo("still here");
             }
             put(s3, "new", "fits");
@@ -107,7 +115,8 @@ class KelpServerIT {
             KELP.faults().changeLeader();
 
             assertThat(read(s3, "after")).isEqualTo("new");
-            assertThat(ids.put(NewFile.of(new byte[] {2}), Placement.DEFAULT).id()).isNotEqualTo(stored.id());
+            assertThat(ids.put(NewFile.of(new byte[] {2}), Placement.DEFAULT).id())
+                    .isNotEqualTo(stored.id());
             assertThat(ids.get(stored.id()).orElseThrow().readAll()).containsExactly(1);
         }
     }
@@ -147,7 +156,8 @@ class KelpServerIT {
                 assertThat(slow).isNotNull();
                 long startNanos = System.nanoTime();
                 assertThat(read(s3, "near")).isEqualTo("here");
-                assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofMillis(300));
+                assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                        .isGreaterThanOrEqualTo(Duration.ofMillis(300));
             }
         }
     }
@@ -162,10 +172,14 @@ class KelpServerIT {
 
     /** Creates a client without retries, so that it sees every fault. */
     private static S3Client clientWithoutRetries(URI endpoint) {
-        return S3Client.builder().endpointOverride(endpoint).region(Region.of(KELP.region())).forcePathStyle(true)
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(KELP.accessKey(), KELP.secretKey())))
-                .overrideConfiguration(settings -> settings.retryStrategy(RetryMode.STANDARD)
-                        .retryStrategy(strategy -> strategy.maxAttempts(1)))
+        return S3Client.builder()
+                .endpointOverride(endpoint)
+                .region(Region.of(KELP.region()))
+                .forcePathStyle(true)
+                .credentialsProvider(StaticCredentialsProvider.create(
+                        AwsBasicCredentials.create(KELP.accessKey(), KELP.secretKey())))
+                .overrideConfiguration(settings ->
+                        settings.retryStrategy(RetryMode.STANDARD).retryStrategy(strategy -> strategy.maxAttempts(1)))
                 .build();
     }
 }

@@ -44,7 +44,8 @@ final class AttributeView implements PosixFileAttributeView {
 
     /** Sets the modification and access times. The creation time is ignored, as on Unix. */
     @Override
-    public void setTimes(@Nullable FileTime modified, @Nullable FileTime accessed, @Nullable FileTime created) throws IOException {
+    public void setTimes(@Nullable FileTime modified, @Nullable FileTime accessed, @Nullable FileTime created)
+            throws IOException {
         if (modified == null && accessed == null) return;
         change(modification -> {
             if (modified != null) modification.setModifiedNs(modified.to(TimeUnit.NANOSECONDS));
@@ -76,8 +77,8 @@ final class AttributeView implements PosixFileAttributeView {
     }
 
     private void change(Consumer<EntryModification.Builder> change) throws IOException {
-        EntryModification.Builder modification =
-                EntryModification.newBuilder().setPath(path.getFileSystem().provider().target(path, options).remote());
+        EntryModification.Builder modification = EntryModification.newBuilder()
+                .setPath(path.getFileSystem().provider().target(path, options).remote());
         change.accept(modification);
         path.getFileSystem().files().modify(modification.build());
     }

@@ -86,16 +86,20 @@ final class ChangeWatcher implements WatchService {
      *
      * @param <T> the context type: a file name, or none
      */
-    private record Event<T>(WatchEvent.Kind<T> kind, @Nullable T context, int count) implements WatchEvent<T> {}
+    private record Event<T>(
+            WatchEvent.Kind<T> kind, @Nullable T context, int count) implements WatchEvent<T> {}
 
     private final class Key implements WatchKey {
         private final KelpPath directory;
         private final Set<WatchEvent.Kind<?>> kinds;
         private final ChangeStream changes;
+
         @GuardedBy("this")
         private List<WatchEvent<?>> events = new ArrayList<>();
+
         @GuardedBy("this")
         private boolean isSignalled;
+
         @GuardedBy("this")
         private boolean isValid = true;
 
@@ -120,7 +124,8 @@ final class ChangeWatcher implements WatchService {
 
         private void add(SubscribeMetadataResponse change) {
             EventNotification event = change.getEventNotification();
-            boolean wasInDirectory = event.hasOldEntry() && change.getDirectory().equals(directory.remote());
+            boolean wasInDirectory =
+                    event.hasOldEntry() && change.getDirectory().equals(directory.remote());
             String newParent = event.getNewParentPath().isEmpty() ? change.getDirectory() : event.getNewParentPath();
             boolean isInDirectory = event.hasNewEntry() && newParent.equals(directory.remote());
             Entry old = event.getOldEntry();
@@ -136,8 +141,10 @@ final class ChangeWatcher implements WatchService {
         private synchronized void add(WatchEvent.Kind<Path> kind, String name) {
             if (!kinds.contains(kind) || events.size() > MAX_EVENTS) return;
             boolean isOverflow = events.size() == MAX_EVENTS;
-            events.add(isOverflow ? new Event<>(StandardWatchEventKinds.OVERFLOW, null, 1)
-                    : new Event<>(kind, directory.getFileSystem().getPath(name), 1));
+            events.add(
+                    isOverflow
+                            ? new Event<>(StandardWatchEventKinds.OVERFLOW, null, 1)
+                            : new Event<>(kind, directory.getFileSystem().getPath(name), 1));
             signal();
         }
 

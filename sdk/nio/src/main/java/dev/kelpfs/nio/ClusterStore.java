@@ -72,7 +72,9 @@ final class ClusterStore extends FileStore {
             case "totalSpace" -> getTotalSpace();
             case "usableSpace" -> getUsableSpace();
             case "unallocatedSpace" -> getUnallocatedSpace();
-            default -> throw new IllegalArgumentException("expected totalSpace, usableSpace or unallocatedSpace, got " + attribute);
+            default ->
+                throw new IllegalArgumentException(
+                        "expected totalSpace, usableSpace or unallocatedSpace, got " + attribute);
         };
     }
 }

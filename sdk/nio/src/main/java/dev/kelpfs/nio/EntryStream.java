@@ -39,7 +39,9 @@ final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
 
     @Override
     public Iterator<Path> iterator() {
-        if (isStarted || isEnded) throw new IllegalStateException("directory stream for " + directory + " is closed or its iterator was already obtained");
+        if (isStarted || isEnded)
+            throw new IllegalStateException(
+                    "directory stream for " + directory + " is closed or its iterator was already obtained");
         isStarted = true;
         return this;
     }

@@ -37,8 +37,10 @@ final class FilerLocks implements AutoCloseable {
     /** Held locks by file path. */
     @GuardedBy("this")
     private final Map<String, List<PosixLockRange>> held = new HashMap<>();
+
     @GuardedBy("this")
     private long lastOwner;
+
     @GuardedBy("this")
     private @Nullable ScheduledExecutorService renewal;
 
@@ -57,8 +59,14 @@ final class FilerLocks implements AutoCloseable {
     Optional<PosixLockRange> acquire(String path, long position, long size, boolean isShared, boolean waits)
             throws IOException, InterruptedException {
         long end = size > Long.MAX_VALUE - position ? END_OF_FILE : position + size - 1;
-        PosixLockRange requested = reserve(path, PosixLockRange.newBuilder()
-                .setSid(session).setStart(position).setEnd(end).setType(isShared ? READ : WRITE).setPid((int) ProcessHandle.current().pid()));
+        PosixLockRange requested = reserve(
+                path,
+                PosixLockRange.newBuilder()
+                        .setSid(session)
+                        .setStart(position)
+                        .setEnd(end)
+                        .setType(isShared ? READ : WRITE)
+                        .setPid((int) ProcessHandle.current().pid()));
         boolean isGranted = false;
         try {
             while (true) {
@@ -78,8 +86,9 @@ final class FilerLocks implements AutoCloseable {
     private synchronized PosixLockRange reserve(String path, PosixLockRange.Builder range) {
         PosixLockRange requested = range.setOwner(++lastOwner).build();
         List<PosixLockRange> others = held.computeIfAbsent(path, unlocked -> new ArrayList<>());
-        boolean isFree = others.stream().allMatch(other -> Long.compareUnsigned(other.getStart(), requested.getEnd()) > 0
-                || Long.compareUnsigned(requested.getStart(), other.getEnd()) > 0);
+        boolean isFree = others.stream()
+                .allMatch(other -> Long.compareUnsigned(other.getStart(), requested.getEnd()) > 0
+                        || Long.compareUnsigned(requested.getStart(), other.getEnd()) > 0);
         if (!isFree) throw new OverlappingFileLockException();
         others.add(requested);
         if (renewal == null) {
@@ -105,7 +114,11 @@ final class FilerLocks implements AutoCloseable {
     }
 
     private PosixLockResponse send(PosixLockOp operation, String path, PosixLockRange lock) throws IOException {
-        return client.lock(PosixLockRequest.newBuilder().setOp(operation).setKey(path).setLock(lock).build());
+        return client.lock(PosixLockRequest.newBuilder()
+                .setOp(operation)
+                .setKey(path)
+                .setLock(lock)
+                .build());
     }
 
     private void renew() {
@@ -115,7 +128,11 @@ final class FilerLocks implements AutoCloseable {
         }
         all.forEach((path, locks) -> {
             try {
-                client.lock(PosixLockRequest.newBuilder().setOp(PosixLockOp.KEEP_ALIVE).setKey(path).addAllLocks(locks).build());
+                client.lock(PosixLockRequest.newBuilder()
+                        .setOp(PosixLockOp.KEEP_ALIVE)
+                        .setKey(path)
+                        .addAllLocks(locks)
+                        .build());
             } catch (IOException unreachable) {
                 // The next renewal happens before the lock expires on the filer.
             }

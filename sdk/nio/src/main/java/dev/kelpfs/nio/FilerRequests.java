@@ -79,8 +79,11 @@ final class FilerRequests {
 
     /** Subscribes to future changes below a directory. */
     ChangeStream changes(String directory, String watcher) throws IOException {
-        return client.follow(SubscribeMetadataRequest.newBuilder().setClientName(watcher)
-                .setPathPrefix(directory).setSinceNs(client.latestChangeNanos()).build());
+        return client.follow(SubscribeMetadataRequest.newBuilder()
+                .setClientName(watcher)
+                .setPathPrefix(directory)
+                .setSinceNs(client.latestChangeNanos())
+                .build());
     }
 
     /**
@@ -91,15 +94,31 @@ final class FilerRequests {
      * @throws FileAlreadyExistsException if the name is taken
      */
     Entry create(String path, int mode, String link) throws IOException {
-        FuseAttributes attributes = FuseAttributes.newBuilder().setFileMode(mode).setSymlinkTarget(link).build();
-        return create(path, Entry.newBuilder().setIsDirectory((mode & EntryMode.DIRECTORY) != 0).setAttributes(attributes), true);
+        FuseAttributes attributes = FuseAttributes.newBuilder()
+                .setFileMode(mode)
+                .setSymlinkTarget(link)
+                .build();
+        return create(
+                path,
+                Entry.newBuilder()
+                        .setIsDirectory((mode & EntryMode.DIRECTORY) != 0)
+                        .setAttributes(attributes),
+                true);
     }
 
     private Entry create(String path, Entry.Builder entry, boolean exclusive) throws IOException {
         CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder()
-                .setDirectory(directory(path)).setEntry(entry.setName(name(path))).setOExcl(exclusive);
-        return checkAccepted(path, client.conditionally().create(
-                ConditionalCreate.newBuilder().setNeedsDirectory(true).setCreate(request).build())).getEntry();
+                .setDirectory(directory(path))
+                .setEntry(entry.setName(name(path)))
+                .setOExcl(exclusive);
+        return checkAccepted(
+                        path,
+                        client.conditionally()
+                                .create(ConditionalCreate.newBuilder()
+                                        .setNeedsDirectory(true)
+                                        .setCreate(request)
+                                        .build()))
+                .getEntry();
     }
 
     /**
@@ -114,12 +133,29 @@ final class FilerRequests {
         FuseAttributes kept = source.getAttributes();
         long now = clock.instant().getEpochSecond();
         try (InputStream content = client.data().open(readable(from, source))) {
-            target.client.data().write(to, content, WriteSpec.of(kept.getMime(), -1), written -> Entry.newBuilder()
-                    .setName(name(to)).setContent(written.inline()).addAllChunks(written.chunks())
-                    .setAttributes(FuseAttributes.newBuilder().setFileMode(kept.getFileMode()).setMime(kept.getMime())
-                            .setMtime(now).setCrtime(now).setFileSize(written.bytes()).setMd5(written.md5())).build(),
-                    entry -> target.client.createComplete(CreateEntryRequest.newBuilder()
-                            .setDirectory(directory(to)).setEntry(entry).setOExcl(!replaces).build()));
+            target.client
+                    .data()
+                    .write(
+                            to,
+                            content,
+                            WriteSpec.of(kept.getMime(), -1),
+                            written -> Entry.newBuilder()
+                                    .setName(name(to))
+                                    .setContent(written.inline())
+                                    .addAllChunks(written.chunks())
+                                    .setAttributes(FuseAttributes.newBuilder()
+                                            .setFileMode(kept.getFileMode())
+                                            .setMime(kept.getMime())
+                                            .setMtime(now)
+                                            .setCrtime(now)
+                                            .setFileSize(written.bytes())
+                                            .setMd5(written.md5()))
+                                    .build(),
+                            entry -> target.client.createComplete(CreateEntryRequest.newBuilder()
+                                    .setDirectory(directory(to))
+                                    .setEntry(entry)
+                                    .setOExcl(!replaces)
+                                    .build()));
         } catch (FilerException failed) {
             throw translate(to, failed);
         }
@@ -127,9 +163,14 @@ final class FilerRequests {
 
     /** Atomically moves a file, or a directory with its contents. */
     void move(String from, String to, boolean replaces) throws IOException {
-        EntryOutcome outcome = client.conditionally().rename(
-                ConditionalRename.newBuilder().setFrom(from).setTo(to).setReplaces(replaces).build());
-        boolean isSource = outcome.getRefusal() == EntryRefusal.ENTRY_NOT_FOUND && find(from).isEmpty();
+        EntryOutcome outcome = client.conditionally()
+                .rename(ConditionalRename.newBuilder()
+                        .setFrom(from)
+                        .setTo(to)
+                        .setReplaces(replaces)
+                        .build());
+        boolean isSource = outcome.getRefusal() == EntryRefusal.ENTRY_NOT_FOUND
+                && find(from).isEmpty();
         checkAccepted(isSource ? from : to, outcome);
     }
 
@@ -141,7 +182,10 @@ final class FilerRequests {
     boolean delete(String path) throws IOException {
         try {
             return client.delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(directory(path)).setName(name(path)).setIsDeleteData(true).build());
+                    .setDirectory(directory(path))
+                    .setName(name(path))
+                    .setIsDeleteData(true)
+                    .build());
         } catch (FilerException failed) {
             throw translate(path, failed);
         }
@@ -149,7 +193,8 @@ final class FilerRequests {
 
     /** Applies a modification and returns the updated entry. */
     Entry modify(EntryModification change) throws IOException {
-        return checkAccepted(change.getPath(), client.conditionally().modify(change)).getEntry();
+        return checkAccepted(change.getPath(), client.conditionally().modify(change))
+                .getEntry();
     }
 
     /**
@@ -159,13 +204,21 @@ final class FilerRequests {
      */
     Entry write(EntryModification.Builder change, byte[] content, long offset, boolean synced) throws IOException {
         if (content.length <= MAX_PIECE_BYTES) {
-            return modify(change.addPieces(ContentPiece.newBuilder().setContent(ByteString.copyFrom(content)).setOffset(offset)
-                    .setSynced(synced).setModifiedTsNs(change.getModifiedNs())).build());
+            return modify(change.addPieces(ContentPiece.newBuilder()
+                            .setContent(ByteString.copyFrom(content))
+                            .setOffset(offset)
+                            .setSynced(synced)
+                            .setModifiedTsNs(change.getModifiedNs()))
+                    .build());
         }
         FileChunk chunk = client.data().write(change.getPath(), content, offset, Placement.DEFAULT, synced);
         boolean isKnown = false;
         try {
-            Entry changed = checkAccepted(change.getPath(), client.conditionally().modifyUnambiguously(change.addChunks(chunk).build())).getEntry();
+            Entry changed = checkAccepted(
+                            change.getPath(),
+                            client.conditionally()
+                                    .modifyUnambiguously(change.addChunks(chunk).build()))
+                    .getEntry();
             isKnown = true;
             return changed;
         } catch (FilerException failure) {
@@ -201,7 +254,8 @@ final class FilerRequests {
         return switch (outcome.getRefusal()) {
             case ENTRY_ACCEPTED -> outcome;
             case ENTRY_NOT_FOUND -> throw new NoSuchFileException(path, null, outcome.getReason());
-            case ENTRY_EXISTS, ENTRY_IS_DIRECTORY -> throw new FileAlreadyExistsException(path, null, outcome.getReason());
+            case ENTRY_EXISTS, ENTRY_IS_DIRECTORY ->
+                throw new FileAlreadyExistsException(path, null, outcome.getReason());
             case ENTRY_IS_FILE -> throw new NotDirectoryException(path);
             case ENTRY_NOT_EMPTY -> throw new DirectoryNotEmptyException(path);
             default -> throw new FileSystemException(path, null, outcome.getReason());
@@ -209,7 +263,8 @@ final class FilerRequests {
     }
 
     private static IOException translate(String path, FilerException failed) {
-        @Nullable FileSystemException known = switch (failed.reason()) {
+        @Nullable
+        FileSystemException known = switch (failed.reason()) {
             case NOT_FOUND -> new NoSuchFileException(path);
             case NOT_EMPTY -> new DirectoryNotEmptyException(path);
             case ALREADY_EXISTS, IS_DIRECTORY -> new FileAlreadyExistsException(path);

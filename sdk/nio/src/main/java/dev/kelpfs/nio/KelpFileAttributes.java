@@ -54,7 +54,9 @@ record KelpFileAttributes(Entry entry) implements PosixFileAttributes {
     /** Returns the access time, or the modification time if it was never set. */
     @Override
     public FileTime lastAccessTime() {
-        return attributes().getAtime() == 0 ? lastModifiedTime() : time(attributes().getAtime(), attributes().getAtimeNs());
+        return attributes().getAtime() == 0
+                ? lastModifiedTime()
+                : time(attributes().getAtime(), attributes().getAtimeNs());
     }
 
     @Override

@@ -49,18 +49,22 @@ final class KelpFileChannel extends FileChannel {
 
     @GuardedBy("this")
     private Entry entry;
+
     @GuardedBy("this")
     private long position;
     /** Write buffer. Its first {@link #bufferedBytes} bytes are unflushed and belong at {@link #writeOffset}. */
     @GuardedBy("this")
     private byte[] writeBuffer = EMPTY;
+
     @GuardedBy("this")
     private int bufferedBytes;
+
     @GuardedBy("this")
     private long writeOffset;
     /** Read-ahead buffer, starting at {@link #readOffset}. */
     @GuardedBy("this")
     private byte[] read = EMPTY;
+
     @GuardedBy("this")
     private long readOffset;
 
@@ -123,7 +127,8 @@ final class KelpFileChannel extends FileChannel {
     @GuardedBy("this")
     private void refresh() throws IOException {
         Optional<Entry> now = files.find(path);
-        if (now.isPresent() && now.get().getAttributes().getInode() == entry.getAttributes().getInode()) take(now.get());
+        if (now.isPresent()
+                && now.get().getAttributes().getInode() == entry.getAttributes().getInode()) take(now.get());
     }
 
     @GuardedBy("this")
@@ -154,11 +159,13 @@ final class KelpFileChannel extends FileChannel {
         int count = source.remaining();
         long next = at;
         while (source.hasRemaining()) {
-            if (bufferedBytes > 0 && (next != writeOffset + bufferedBytes || bufferedBytes == WRITE_BYTES)) flush(false);
+            if (bufferedBytes > 0 && (next != writeOffset + bufferedBytes || bufferedBytes == WRITE_BYTES))
+                flush(false);
             if (bufferedBytes == 0) writeOffset = next;
             int part = Math.min(source.remaining(), WRITE_BYTES - bufferedBytes);
             if (writeBuffer.length < bufferedBytes + part) {
-                writeBuffer = Arrays.copyOf(writeBuffer, Math.min(WRITE_BYTES, Math.max(bufferedBytes + part, writeBuffer.length * 2)));
+                writeBuffer = Arrays.copyOf(
+                        writeBuffer, Math.min(WRITE_BYTES, Math.max(bufferedBytes + part, writeBuffer.length * 2)));
             }
             source.get(writeBuffer, bufferedBytes, part);
             bufferedBytes += part;
@@ -183,7 +190,9 @@ final class KelpFileChannel extends FileChannel {
 
     @GuardedBy("this")
     private EntryModification.Builder modification() {
-        return EntryModification.newBuilder().setPath(path).setInode(entry.getAttributes().getInode());
+        return EntryModification.newBuilder()
+                .setPath(path)
+                .setInode(entry.getAttributes().getInode());
     }
 
     private long now() {
@@ -217,7 +226,8 @@ final class KelpFileChannel extends FileChannel {
         requireWritable();
         if (size < 0) throw new IllegalArgumentException("negative size " + size);
         flush(false);
-        if (size < size()) take(files.modify(modification().setCutTo(size).setModifiedNs(now()).build()));
+        if (size < size())
+            take(files.modify(modification().setCutTo(size).setModifiedNs(now()).build()));
         position = Math.min(position, size);
         return this;
     }
@@ -280,7 +290,8 @@ final class KelpFileChannel extends FileChannel {
         requireOpen();
         if (shared && !access.reads) throw new NonReadableChannelException();
         if (!shared && !access.writes) throw new NonWritableChannelException();
-        if (at < 0 || size <= 0) throw new IllegalArgumentException("invalid lock range: " + size + " bytes at position " + at);
+        if (at < 0 || size <= 0)
+            throw new IllegalArgumentException("invalid lock range: " + size + " bytes at position " + at);
         try {
             Optional<PosixLockRange> range = files.locks().acquire(path, at, size, shared, waits);
             if (range.isEmpty()) return null;

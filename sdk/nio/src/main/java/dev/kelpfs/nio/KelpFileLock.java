@@ -10,6 +10,7 @@ import java.nio.channels.FileLock;
 final class KelpFileLock extends FileLock {
     private final KelpFileChannel file;
     private final PosixLockRange range;
+
     @GuardedBy("this")
     private boolean isReleased;
 

@@ -83,7 +83,8 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
      */
     @Override
     public synchronized FileSystem newFileSystem(URI uri, Map<String, ?> environment) {
-        if (!environment.isEmpty()) throw new IllegalArgumentException("no environment options are supported, got " + environment.keySet());
+        if (!environment.isEmpty())
+            throw new IllegalArgumentException("no environment options are supported, got " + environment.keySet());
         if (open.containsKey(filer(uri))) throw new FileSystemAlreadyExistsException(uri.toString());
         return connect(uri);
     }
@@ -117,13 +118,14 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     }
 
     @Override
-    public SeekableByteChannel newByteChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
-            throws IOException {
+    public SeekableByteChannel newByteChannel(
+            Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
         return newFileChannel(path, options, attributes);
     }
 
     @Override
-    public FileChannel newFileChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
+    public FileChannel newFileChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
+            throws IOException {
         boolean appends = options.contains(StandardOpenOption.APPEND);
         boolean writes = appends || options.contains(StandardOpenOption.WRITE);
         boolean reads = options.contains(StandardOpenOption.READ) || !writes;
@@ -138,16 +140,27 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         Entry entry = isNew
                 ? files.create(target.remote(), mode(FILE_MODE, attributes), "")
                 : existing(files, target.remote(), writes && options.contains(StandardOpenOption.CREATE), attributes);
-        if (writes && EntryMode.isDirectory(entry)) throw new FileSystemException(path.toString(), null, "is a directory");
-        if (writes && options.contains(StandardOpenOption.TRUNCATE_EXISTING) && new KelpFileAttributes(entry).size() > 0) {
-            entry = files.modify(EntryModification.newBuilder().setPath(target.remote()).setCutTo(0).build());
+        if (writes && EntryMode.isDirectory(entry))
+            throw new FileSystemException(path.toString(), null, "is a directory");
+        if (writes
+                && options.contains(StandardOpenOption.TRUNCATE_EXISTING)
+                && new KelpFileAttributes(entry).size() > 0) {
+            entry = files.modify(EntryModification.newBuilder()
+                    .setPath(target.remote())
+                    .setCutTo(0)
+                    .build());
         }
-        return new KelpFileChannel(files, target.remote(), entry, new KelpFileChannel.Access(
-                reads, writes, appends, isSynced, options.contains(StandardOpenOption.DELETE_ON_CLOSE)),
+        return new KelpFileChannel(
+                files,
+                target.remote(),
+                entry,
+                new KelpFileChannel.Access(
+                        reads, writes, appends, isSynced, options.contains(StandardOpenOption.DELETE_ON_CLOSE)),
                 kelpPath.getFileSystem().clock());
     }
 
-    private static Entry existing(FilerRequests files, String path, boolean creates, FileAttribute<?>... attributes) throws IOException {
+    private static Entry existing(FilerRequests files, String path, boolean creates, FileAttribute<?>... attributes)
+            throws IOException {
         Optional<Entry> found = files.find(path);
         if (found.isPresent() || !creates) return found.orElseThrow(() -> new NoSuchFileException(path));
         try {
@@ -170,7 +183,8 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     }
 
     @Override
-    public DirectoryStream<Path> newDirectoryStream(Path path, DirectoryStream.Filter<? super Path> filter) throws IOException {
+    public DirectoryStream<Path> newDirectoryStream(Path path, DirectoryStream.Filter<? super Path> filter)
+            throws IOException {
         KelpPath target = target(KelpPath.of(path));
         FilerRequests files = target.getFileSystem().files();
         if (!EntryMode.isDirectory(files.existing(target.remote()))) throw new NotDirectoryException(path.toString());
@@ -181,19 +195,30 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     public void createDirectory(Path path, FileAttribute<?>... attributes) throws IOException {
         KelpPath kelpPath = KelpPath.of(path);
         if (kelpPath.remote().equals("/")) throw new FileAlreadyExistsException("/");
-        kelpPath.getFileSystem().files().create(kelpPath.remote(), EntryMode.DIRECTORY | mode(DIRECTORY_MODE, attributes), "");
+        kelpPath.getFileSystem()
+                .files()
+                .create(kelpPath.remote(), EntryMode.DIRECTORY | mode(DIRECTORY_MODE, attributes), "");
     }
 
     @Override
     public void createSymbolicLink(Path link, Path target, FileAttribute<?>... attributes) throws IOException {
         KelpPath kelpPath = KelpPath.of(link);
-        kelpPath.getFileSystem().files().create(kelpPath.remote(), EntryMode.SYMLINK | mode(0777, attributes), KelpPath.of(target).toString());
+        kelpPath.getFileSystem()
+                .files()
+                .create(
+                        kelpPath.remote(),
+                        EntryMode.SYMLINK | mode(0777, attributes),
+                        KelpPath.of(target).toString());
     }
 
     @Override
     public Path readSymbolicLink(Path link) throws IOException {
         KelpPath kelpPath = KelpPath.of(link);
-        String target = kelpPath.getFileSystem().files().existing(kelpPath.remote()).getAttributes().getSymlinkTarget();
+        String target = kelpPath.getFileSystem()
+                .files()
+                .existing(kelpPath.remote())
+                .getAttributes()
+                .getSymlinkTarget();
         if (target.isEmpty()) throw new NotLinkException(link.toString());
         return kelpPath.getFileSystem().getPath(target);
     }
@@ -211,9 +236,12 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
 
     @Override
     public void copy(Path source, Path target, CopyOption... options) throws IOException {
-        KelpPath from = List.of(options).contains(LinkOption.NOFOLLOW_LINKS) ? KelpPath.of(source) : target(KelpPath.of(source));
+        KelpPath from = List.of(options).contains(LinkOption.NOFOLLOW_LINKS)
+                ? KelpPath.of(source)
+                : target(KelpPath.of(source));
         KelpPath to = KelpPath.of(target);
-        if (List.of(options).contains(StandardCopyOption.ATOMIC_MOVE)) throw new UnsupportedByFilersException("ATOMIC_MOVE is not a valid copy option");
+        if (List.of(options).contains(StandardCopyOption.ATOMIC_MOVE))
+            throw new UnsupportedByFilersException("ATOMIC_MOVE is not a valid copy option");
         FilerRequests files = from.getFileSystem().files();
         Entry entry = files.existing(from.remote());
         if (from.getFileSystem() == to.getFileSystem() && from.remote().equals(to.remote())) return;
@@ -223,15 +251,21 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         KelpFileAttributes attributes = new KelpFileAttributes(entry);
         boolean isFile = attributes.isRegularFile();
         // A file replaces a file atomically; in all other cases the target must be deleted first.
-        if (existingTarget.isPresent() && !(isFile && new KelpFileAttributes(existingTarget.get()).isRegularFile())) deleteIfExists(to);
+        if (existingTarget.isPresent() && !(isFile && new KelpFileAttributes(existingTarget.get()).isRegularFile()))
+            deleteIfExists(to);
         if (isFile) {
             files.copy(from.remote(), entry, to.getFileSystem().files(), to.remote(), replaces);
         } else {
-            to.getFileSystem().files().create(to.remote(), entry.getAttributes().getFileMode(), entry.getAttributes().getSymlinkTarget());
+            to.getFileSystem()
+                    .files()
+                    .create(
+                            to.remote(),
+                            entry.getAttributes().getFileMode(),
+                            entry.getAttributes().getSymlinkTarget());
         }
         if (List.of(options).contains(StandardCopyOption.COPY_ATTRIBUTES)) {
-            new AttributeView("posix", to, LinkOption.NOFOLLOW_LINKS).setTimes(
-                    attributes.lastModifiedTime(), attributes.lastAccessTime(), null);
+            new AttributeView("posix", to, LinkOption.NOFOLLOW_LINKS)
+                    .setTimes(attributes.lastModifiedTime(), attributes.lastAccessTime(), null);
         }
     }
 
@@ -244,15 +278,25 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         KelpPath from = KelpPath.of(source);
         KelpPath to = KelpPath.of(target);
         List<CopyOption> requested = List.of(options);
-        boolean replaces = requested.contains(StandardCopyOption.REPLACE_EXISTING) || requested.contains(StandardCopyOption.ATOMIC_MOVE);
+        boolean replaces = requested.contains(StandardCopyOption.REPLACE_EXISTING)
+                || requested.contains(StandardCopyOption.ATOMIC_MOVE);
         if (from.getFileSystem() != to.getFileSystem()) {
             if (requested.contains(StandardCopyOption.ATOMIC_MOVE)) {
-                throw new AtomicMoveNotSupportedException(source.toString(), target.toString(), "source and target are on different filers");
+                throw new AtomicMoveNotSupportedException(
+                        source.toString(), target.toString(), "source and target are on different filers");
             }
-            if (!from.getFileSystem().files().list(from.remote(), "", 1).isEmpty()) throw new DirectoryNotEmptyException(source.toString());
-            copy(source, target, replaces
-                    ? new CopyOption[] {StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS, StandardCopyOption.REPLACE_EXISTING}
-                    : new CopyOption[] {StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS});
+            if (!from.getFileSystem().files().list(from.remote(), "", 1).isEmpty())
+                throw new DirectoryNotEmptyException(source.toString());
+            copy(
+                    source,
+                    target,
+                    replaces
+                            ? new CopyOption[] {
+                                StandardCopyOption.COPY_ATTRIBUTES,
+                                LinkOption.NOFOLLOW_LINKS,
+                                StandardCopyOption.REPLACE_EXISTING
+                            }
+                            : new CopyOption[] {StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS});
             delete(source);
             return;
         }
@@ -262,7 +306,8 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     @Override
     public boolean isSameFile(Path first, Path second) throws IOException {
         if (first.equals(second)) return true;
-        if (!(first instanceof KelpPath a) || !(second instanceof KelpPath b) || a.getFileSystem() != b.getFileSystem()) return false;
+        if (!(first instanceof KelpPath a) || !(second instanceof KelpPath b) || a.getFileSystem() != b.getFileSystem())
+            return false;
         return realPath(a).equals(realPath(b));
     }
 
@@ -286,18 +331,22 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     public void checkAccess(Path path, AccessMode... modes) throws IOException {
         KelpFileAttributes attributes = attributes(KelpPath.of(path));
         boolean isSearchable = (attributes.entry().getAttributes().getFileMode() & EntryMode.SEARCHABLE) != 0;
-        if (List.of(modes).contains(AccessMode.EXECUTE) && !isSearchable) throw new AccessDeniedException(path.toString());
+        if (List.of(modes).contains(AccessMode.EXECUTE) && !isSearchable)
+            throw new AccessDeniedException(path.toString());
     }
 
     @Override
-    public <V extends FileAttributeView> @Nullable V getFileAttributeView(Path path, Class<V> type, LinkOption... options) {
-        String name = type == BasicFileAttributeView.class ? "basic" : type == FileOwnerAttributeView.class ? "owner"
-                : type == PosixFileAttributeView.class ? "posix" : "";
+    public <V extends FileAttributeView> @Nullable V getFileAttributeView(
+            Path path, Class<V> type, LinkOption... options) {
+        String name = type == BasicFileAttributeView.class
+                ? "basic"
+                : type == FileOwnerAttributeView.class ? "owner" : type == PosixFileAttributeView.class ? "posix" : "";
         return name.isEmpty() ? null : type.cast(new AttributeView(name, KelpPath.of(path), options));
     }
 
     @Override
-    public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options) throws IOException {
+    public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options)
+            throws IOException {
         if (type == BasicFileAttributes.class || type == PosixFileAttributes.class) {
             return type.cast(attributes(KelpPath.of(path), options));
         }
@@ -324,9 +373,14 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         KelpPath at = path;
         if (Arrays.asList(options).contains(LinkOption.NOFOLLOW_LINKS)) return at;
         for (int i = 0; i < MAX_LINKS; i++) {
-            String link = at.getFileSystem().files().find(at.remote()).map(entry -> entry.getAttributes().getSymlinkTarget()).orElse("");
+            String link = at.getFileSystem()
+                    .files()
+                    .find(at.remote())
+                    .map(entry -> entry.getAttributes().getSymlinkTarget())
+                    .orElse("");
             if (link.isEmpty()) return at;
-            at = KelpPath.of(at.toAbsolutePath().resolveSibling(at.getFileSystem().getPath(link)));
+            at = KelpPath.of(
+                    at.toAbsolutePath().resolveSibling(at.getFileSystem().getPath(link)));
         }
         throw new FileSystemLoopException(path.toString());
     }

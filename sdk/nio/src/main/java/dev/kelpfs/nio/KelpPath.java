@@ -38,7 +38,8 @@ final class KelpPath implements Path {
      */
     static KelpPath of(KelpFileSystem fileSystem, String text) {
         if (text.indexOf('\0') >= 0) throw new InvalidPathException(text, "NUL character not allowed");
-        List<String> names = Arrays.stream(text.split("/")).filter(name -> !name.isEmpty()).toList();
+        List<String> names =
+                Arrays.stream(text.split("/")).filter(name -> !name.isEmpty()).toList();
         return new KelpPath(fileSystem, text.startsWith("/"), names);
     }
 
@@ -111,13 +112,16 @@ final class KelpPath implements Path {
 
     @Override
     public boolean startsWith(Path other) {
-        return isComparable(other) && asKelpPath(other).names.size() <= names.size()
-                && names.subList(0, asKelpPath(other).names.size()).equals(asKelpPath(other).names) && (isAbsolute || isEmpty() == asKelpPath(other).isEmpty());
+        return isComparable(other)
+                && asKelpPath(other).names.size() <= names.size()
+                && names.subList(0, asKelpPath(other).names.size()).equals(asKelpPath(other).names)
+                && (isAbsolute || isEmpty() == asKelpPath(other).isEmpty());
     }
 
     @Override
     public boolean endsWith(Path other) {
-        if (!(other instanceof KelpPath path) || path.fileSystem != fileSystem || path.isEmpty() != isEmpty()) return false;
+        if (!(other instanceof KelpPath path) || path.fileSystem != fileSystem || path.isEmpty() != isEmpty())
+            return false;
         if (path.isAbsolute) return equals(path);
         int begin = names.size() - path.names.size();
         return begin >= 0 && names.subList(begin, names.size()).equals(path.names);
@@ -170,7 +174,8 @@ final class KelpPath implements Path {
         int common = 0;
         while (common < from.size() && common < to.size() && from.get(common).equals(to.get(common))) common++;
         if (from.subList(common, from.size()).contains("..")) {
-            throw new IllegalArgumentException("cannot compute a relative path from " + this + " to " + other + ": the base contains ..");
+            throw new IllegalArgumentException(
+                    "cannot compute a relative path from " + this + " to " + other + ": the base contains ..");
         }
         List<String> up = Collections.nCopies(from.size() - common, "..");
         return with(false, joined(up, to.subList(common, to.size())));
@@ -179,7 +184,12 @@ final class KelpPath implements Path {
     @Override
     public URI toUri() {
         try {
-            return new URI(KelpFileSystemProvider.SCHEME, fileSystem.filer(), toAbsolutePath().toString(), null, null);
+            return new URI(
+                    KelpFileSystemProvider.SCHEME,
+                    fileSystem.filer(),
+                    toAbsolutePath().toString(),
+                    null,
+                    null);
         } catch (URISyntaxException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -197,9 +207,11 @@ final class KelpPath implements Path {
     }
 
     @Override
-    public WatchKey register(WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) throws IOException {
+    public WatchKey register(WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers)
+            throws IOException {
         if (watcher instanceof ChangeWatcher asKelpPath) return asKelpPath.register(this, events);
-        throw new ProviderMismatchException("the watch service belongs to another file system; use one from this path's file system");
+        throw new ProviderMismatchException(
+                "the watch service belongs to another file system; use one from this path's file system");
     }
 
     /** Compares component by component, so that a directory sorts directly before its contents. */
@@ -207,13 +219,17 @@ final class KelpPath implements Path {
     public int compareTo(Path other) {
         KelpPath path = of(other);
         int order = Boolean.compare(path.isAbsolute, isAbsolute);
-        for (int i = 0; order == 0 && i < Math.min(names.size(), path.names.size()); i++) order = names.get(i).compareTo(path.names.get(i));
+        for (int i = 0; order == 0 && i < Math.min(names.size(), path.names.size()); i++)
+            order = names.get(i).compareTo(path.names.get(i));
         return order != 0 ? order : Integer.compare(names.size(), path.names.size());
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof KelpPath path && path.fileSystem == fileSystem && path.isAbsolute == isAbsolute && path.names.equals(names);
+        return other instanceof KelpPath path
+                && path.fileSystem == fileSystem
+                && path.isAbsolute == isAbsolute
+                && path.names.equals(names);
     }
 
     @Override

@@ -23,7 +23,12 @@ final class NamedAttributes {
             "isSymbolicLink", KelpFileAttributes::isSymbolicLink,
             "isOther", KelpFileAttributes::isOther);
     private static final Map<String, Function<KelpFileAttributes, Object>> POSIX = Map.of(
-            "permissions", KelpFileAttributes::permissions, "owner", KelpFileAttributes::owner, "group", KelpFileAttributes::group);
+            "permissions",
+            KelpFileAttributes::permissions,
+            "owner",
+            KelpFileAttributes::owner,
+            "group",
+            KelpFileAttributes::group);
 
     private NamedAttributes() {}
 
@@ -39,11 +44,13 @@ final class NamedAttributes {
         if (!view.equals("owner")) known.put("fileKey", KelpFileAttributes::fileKey);
         if (view.equals("posix")) known.putAll(POSIX);
         if (view.equals("owner")) known.put("owner", KelpFileAttributes::owner);
-        List<String> names = List.of(requested.substring(requested.indexOf(':') + 1).split(","));
+        List<String> names =
+                List.of(requested.substring(requested.indexOf(':') + 1).split(","));
         Map<String, Object> values = new LinkedHashMap<>();
         for (String name : names.contains("*") ? known.keySet() : names) {
             Function<KelpFileAttributes, Object> attribute = known.get(name);
-            if (attribute == null) throw new IllegalArgumentException("expected one of " + known.keySet() + ", got " + name);
+            if (attribute == null)
+                throw new IllegalArgumentException("expected one of " + known.keySet() + ", got " + name);
             values.put(name, attribute.apply(attributes));
         }
         return values;

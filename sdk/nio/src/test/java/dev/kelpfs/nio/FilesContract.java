@@ -78,8 +78,10 @@ abstract class FilesContract {
 
         Files.copy(directory.resolve("a"), directory.resolve("b"));
 
-        assertThat(Files.mismatch(directory.resolve("a"), directory.resolve("b"))).isEqualTo(-1);
-        assertThat(Files.getLastModifiedTime(directory.resolve("b")).toInstant()).isAfter(Instant.parse("2026-01-01T00:00:00Z"));
+        assertThat(Files.mismatch(directory.resolve("a"), directory.resolve("b")))
+                .isEqualTo(-1);
+        assertThat(Files.getLastModifiedTime(directory.resolve("b")).toInstant())
+                .isAfter(Instant.parse("2026-01-01T00:00:00Z"));
         try (InputStream in = Files.newInputStream(directory.resolve("b"))) {
             assertThat(in.readAllBytes()).isEqualTo(content);
         }
@@ -87,12 +89,15 @@ abstract class FilesContract {
 
     @Test
     void walksAndDeletesTree() throws IOException {
-        Path root = Files.createDirectories(directory().resolve("tree/x/y")).getParent().getParent();
+        Path root = Files.createDirectories(directory().resolve("tree/x/y"))
+                .getParent()
+                .getParent();
         Files.writeString(root.resolve("x/y/deep"), "1");
         Files.writeString(root.resolve("top"), "2");
 
         try (Stream<Path> walk = Files.walk(root)) {
-            assertThat(walk.map(root::relativize).map(Path::toString)).containsExactlyInAnyOrder("", "top", "x", "x/y", "x/y/deep");
+            assertThat(walk.map(root::relativize).map(Path::toString))
+                    .containsExactlyInAnyOrder("", "top", "x", "x/y", "x/y/deep");
         }
         assertThatThrownBy(() -> Files.delete(root.resolve("x"))).isInstanceOf(DirectoryNotEmptyException.class);
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
@@ -154,7 +159,8 @@ abstract class FilesContract {
         }
         assertThat(Files.readString(file)).isEqualTo("012A");
         try (FileChannel channel = FileChannel.open(file)) {
-            assertThatThrownBy(() -> channel.write(ByteBuffer.allocate(1))).isInstanceOf(NonWritableChannelException.class);
+            assertThatThrownBy(() -> channel.write(ByteBuffer.allocate(1)))
+                    .isInstanceOf(NonWritableChannelException.class);
         }
     }
 
@@ -164,15 +170,19 @@ abstract class FilesContract {
         Path file = Files.writeString(directory.resolve("file"), "x");
 
         assertThatThrownBy(() -> Files.readString(directory.resolve("none"))).isInstanceOf(NoSuchFileException.class);
-        assertThatThrownBy(() -> Files.writeString(directory.resolve("none/x"), "x")).isInstanceOf(NoSuchFileException.class);
-        assertThatThrownBy(() -> Files.createDirectory(directory.resolve("none/x"))).isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(() -> Files.writeString(directory.resolve("none/x"), "x"))
+                .isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(() -> Files.createDirectory(directory.resolve("none/x")))
+                .isInstanceOf(NoSuchFileException.class);
         assertThatThrownBy(() -> Files.delete(directory.resolve("none"))).isInstanceOf(NoSuchFileException.class);
-        assertThatThrownBy(() -> Files.writeString(file, "y", CREATE_NEW)).isInstanceOf(FileAlreadyExistsException.class);
+        assertThatThrownBy(() -> Files.writeString(file, "y", CREATE_NEW))
+                .isInstanceOf(FileAlreadyExistsException.class);
         assertThatThrownBy(() -> Files.createDirectory(file)).isInstanceOf(FileAlreadyExistsException.class);
         assertThatThrownBy(() -> Files.copy(file, directory.resolve("none/x"))).isInstanceOf(NoSuchFileException.class);
         assertThatThrownBy(() -> Files.copy(directory, file)).isInstanceOf(FileAlreadyExistsException.class);
         assertThatThrownBy(() -> Files.newDirectoryStream(file).close()).isInstanceOf(NotDirectoryException.class);
-        assertThatThrownBy(() -> Files.newOutputStream(directory, WRITE, CREATE).close()).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> Files.newOutputStream(directory, WRITE, CREATE).close())
+                .isInstanceOf(IOException.class);
         assertThat(Files.deleteIfExists(directory.resolve("none"))).isFalse();
         assertThat(Files.readString(file)).isEqualTo("x");
     }
@@ -189,12 +199,15 @@ abstract class FilesContract {
 
         for (Path each : List.of(file, directory.resolve("copy"))) {
             assertThat(Files.getLastModifiedTime(each)).isEqualTo(then);
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each))).isEqualTo("rwxr-x--x");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each)))
+                    .isEqualTo("rwxr-x--x");
         }
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         assertThat(attributes.isRegularFile()).isTrue();
         assertThat(attributes.size()).isEqualTo(4);
-        assertThat(Files.readAttributes(file, "size,isDirectory")).containsEntry("size", 4L).containsEntry("isDirectory", false);
+        assertThat(Files.readAttributes(file, "size,isDirectory"))
+                .containsEntry("size", 4L)
+                .containsEntry("isDirectory", false);
         assertThat(Files.isExecutable(file)).isTrue();
     }
 
@@ -250,7 +263,8 @@ abstract class FilesContract {
     @Test
     void lockIsExclusiveAndReleasedOnClose() throws IOException {
         Path file = directory().resolve("write.lock");
-        try (FileChannel first = FileChannel.open(file, CREATE, WRITE); FileChannel second = FileChannel.open(file, WRITE)) {
+        try (FileChannel first = FileChannel.open(file, CREATE, WRITE);
+                FileChannel second = FileChannel.open(file, WRITE)) {
             try (FileLock lock = first.tryLock()) {
                 assertThat(lock.isValid()).isTrue();
                 assertThatThrownBy(second::tryLock).isInstanceOf(OverlappingFileLockException.class);

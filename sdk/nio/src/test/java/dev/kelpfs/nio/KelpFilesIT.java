@@ -63,7 +63,8 @@ class KelpFilesIT extends FilesContract {
             try (DirectoryReader reader = DirectoryReader.open(directory)) {
                 IndexSearcher searcher = new IndexSearcher(reader);
                 assertThat(reader.numDocs()).isEqualTo(99);
-                assertThat(searcher.count(new TermQuery(new Term("name", "photo7")))).isZero();
+                assertThat(searcher.count(new TermQuery(new Term("name", "photo7"))))
+                        .isZero();
                 int found = searcher.search(new TermQuery(new Term("name", "photo42")), 1).scoreDocs[0].doc;
                 assertThat(searcher.storedFields().document(found).get("name")).isEqualTo("photo42");
             }

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the contract against the JDK's default file system, to confirm that it describes standard behavior. */
 class LocalFilesTest extends FilesContract {
-    @TempDir Path temporary;
+    @TempDir
+    Path temporary;
 
     @Override
     Path directory() throws IOException {

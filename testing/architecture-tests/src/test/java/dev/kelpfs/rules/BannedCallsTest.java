@@ -26,12 +26,16 @@ class BannedCallsTest {
     private static final List<Ban> BANS = List.of(
             new Ban(
                     call -> is(call, "java.lang.System", "currentTimeMillis")
-                            || is(call, "java.time.Instant", "now") && call.getRawParameterTypes().isEmpty()
+                            || is(call, "java.time.Instant", "now")
+                                    && call.getRawParameterTypes().isEmpty()
                             || is(call, "java.time.LocalDateTime", "now")
                             || is(call, "java.time.Clock", "systemUTC")
                             || is(call, "java.time.InstantSource", "system"),
                     // Applications embed the clients and servers without supplying a clock.
-                    Set.of("dev.kelpfs.cli", "dev.kelpfs.filer.cluster.ClusterRuntime", "dev.kelpfs.filerclient.FilerClientOptions",
+                    Set.of(
+                            "dev.kelpfs.cli",
+                            "dev.kelpfs.filer.cluster.ClusterRuntime",
+                            "dev.kelpfs.filerclient.FilerClientOptions",
                             "dev.kelpfs.core.token.ClusterKey"),
                     "inject a java.time.InstantSource; only cli wires the real clock"),
             new Ban(
@@ -42,8 +46,10 @@ class BannedCallsTest {
                     call -> is(call, "java.lang.Math", "random")
                             || is(call, "java.util.concurrent.ThreadLocalRandom", "current")
                             || is(call, "java.util.UUID", "randomUUID")
-                            || is(call, "java.util.Random", "<init>") && call.getRawParameterTypes().isEmpty()
-                            || is(call, "java.util.Collections", "shuffle") && call.getRawParameterTypes().size() == 1,
+                            || is(call, "java.util.Random", "<init>")
+                                    && call.getRawParameterTypes().isEmpty()
+                            || is(call, "java.util.Collections", "shuffle")
+                                    && call.getRawParameterTypes().size() == 1,
                     Set.of("dev.kelpfs.cli"),
                     "inject a java.util.random.RandomGenerator"),
             new Ban(
@@ -55,15 +61,22 @@ class BannedCallsTest {
                     // The client runs on Java 17, where Disk is unavailable, and reads the files that its user uploads.
                     // The shell reads and writes user-specified files. The embedded module creates its data directory,
                     // and must run in any JVM.
-                    Set.of("dev.kelpfs.disk", "dev.kelpfs.embedded", "dev.kelpfs.cli", "dev.kelpfs.core.config",
+                    Set.of(
+                            "dev.kelpfs.disk",
+                            "dev.kelpfs.embedded",
+                            "dev.kelpfs.cli",
+                            "dev.kelpfs.core.config",
                             "dev.kelpfs.client.LocalFile",
-                            "dev.kelpfs.shell.fs.MetadataFile", "dev.kelpfs.shell.fs.OutputFile",
-                            "dev.kelpfs.shell.fs.FsMetaChangeVolumeIdCommand", "dev.kelpfs.shell.identity.PrivateFile"),
+                            "dev.kelpfs.shell.fs.MetadataFile",
+                            "dev.kelpfs.shell.fs.OutputFile",
+                            "dev.kelpfs.shell.fs.FsMetaChangeVolumeIdCommand",
+                            "dev.kelpfs.shell.identity.PrivateFile"),
                     "use dev.kelpfs.disk.Disk for all file access"),
             new Ban(
-                    call -> is(call, "java.time.Duration", "multipliedBy") || is(call, "java.time.Duration", "dividedBy"),
+                    call -> is(call, "java.time.Duration", "multipliedBy")
+                            || is(call, "java.time.Duration", "dividedBy"),
                     Set.of("dev.kelpfs.benchmarks", "dev.kelpfs.testkit"),
-                    "compute in nanoseconds; these methods initialize BigDecimal, which costs 100 ms at" + " startup"),
+                    "compute in nanoseconds; these methods initialize BigDecimal, which costs 100 ms at startup"),
             new Ban(
                     call -> is(call, "java.lang.System", "exit") || is(call, "java.lang.Runtime", "halt"),
                     Set.of("dev.kelpfs.cli", "dev.kelpfs.embedded.ChildProcess"),
@@ -87,6 +100,7 @@ class BannedCallsTest {
     }
 
     private static boolean is(CodeUnitAccessTarget call, String owner, @Nullable String name) {
-        return call.getOwner().getName().equals(owner) && (name == null || call.getName().equals(name));
+        return call.getOwner().getName().equals(owner)
+                && (name == null || call.getName().equals(name));
     }
 }

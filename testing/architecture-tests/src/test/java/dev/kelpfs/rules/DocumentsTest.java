@@ -33,12 +33,14 @@ class DocumentsTest {
     /** Matches a "Source:" that is not followed by a page, an RFC, a URL, or a paper with its year. */
     private static final Pattern SOURCE = Pattern.compile(
             "\\bSources?: (?!docs/[\\w/-]+\\.md, |[^.]*(?:RFC \\d|https?://|\\b(?:19|20)\\d\\d\\b))[^.]*");
+
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?://|mailto:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("^#+ +(.+?) *$", Pattern.MULTILINE);
     private static final Pattern CODE_BLOCK = Pattern.compile("^```.*?^```", Pattern.DOTALL | Pattern.MULTILINE);
 
     /** Matches a type name in ARCHITECTURE.md: a code span that is capitalized but not all uppercase. */
     private static final Pattern TYPE = Pattern.compile("`([A-Z][a-z]\\w*)`");
+
     private static final Set<String> JDK_TYPES = Set.of("InstantSource", "RandomGenerator");
 
     private static final Path ROOT = SourceTree.ROOT;
@@ -51,7 +53,8 @@ class DocumentsTest {
     static void read() throws IOException {
         List<Path> modules = SourceTree.modules();
         for (Path module : modules) {
-            for (Path file : files(module.resolve("src"), ".java", ".proto")) COMMENTS.put(name(file), comments(Files.readString(file)));
+            for (Path file : files(module.resolve("src"), ".java", ".proto"))
+                COMMENTS.put(name(file), comments(Files.readString(file)));
         }
         List<Path> documents = new ArrayList<>(files(ROOT.resolve("docs"), ".md"));
         for (Path folder : Stream.concat(Stream.of(ROOT), modules.stream()).toList()) {
@@ -69,7 +72,8 @@ class DocumentsTest {
 
     private static List<Path> files(Path folder, String... endings) throws IOException {
         try (Stream<Path> walk = Files.walk(folder)) {
-            return walk.filter(file -> Stream.of(endings).anyMatch(file.toString()::endsWith)).toList();
+            return walk.filter(file -> Stream.of(endings).anyMatch(file.toString()::endsWith))
+                    .toList();
         }
     }
 
@@ -83,7 +87,10 @@ class DocumentsTest {
     }
 
     private static List<String> comments(String source) {
-        return COMMENT.matcher(source).results().map(comment -> LINE_START.matcher(comment.group()).replaceAll(" ")).toList();
+        return COMMENT.matcher(source)
+                .results()
+                .map(comment -> LINE_START.matcher(comment.group()).replaceAll(" "))
+                .toList();
     }
 
     @Test
@@ -98,10 +105,13 @@ class DocumentsTest {
         COMMENTS.forEach((file, comments) -> comments.forEach(comment -> {
             Matcher page = PAGE.matcher(comment);
             while (page.find()) {
-                problem(page.group(), comment.substring(page.end())).ifPresent(problem -> violations.add(file + ": " + problem));
+                problem(page.group(), comment.substring(page.end()))
+                        .ifPresent(problem -> violations.add(file + ": " + problem));
             }
         }));
-        assertThat(violations).as("cite the page and its headings exactly, separated by commas, with different punctuation after the" + " last one")
+        assertThat(violations)
+                .as("cite the page and its headings exactly, separated by commas, with different punctuation after the"
+                        + " last one")
                 .isEmpty();
     }
 
@@ -119,7 +129,8 @@ class DocumentsTest {
             Optional<String> heading =
                     headings.stream().filter(known -> begins(named, known)).max(Comparator.comparing(String::length));
             if (heading.isEmpty()) {
-                return Optional.of(page + " has no heading \"" + named.substring(0, Math.min(40, named.length())) + "\"");
+                return Optional.of(
+                        page + " has no heading \"" + named.substring(0, Math.min(40, named.length())) + "\"");
             }
             rest = named.substring(heading.get().length());
         }
@@ -127,7 +138,8 @@ class DocumentsTest {
     }
 
     private static boolean begins(String text, String heading) {
-        return text.startsWith(heading) && (text.length() == heading.length() || !Character.isLetterOrDigit(text.charAt(heading.length())));
+        return text.startsWith(heading)
+                && (text.length() == heading.length() || !Character.isLetterOrDigit(text.charAt(heading.length())));
     }
 
     @Test
@@ -135,31 +147,47 @@ class DocumentsTest {
         List<String> violations = new ArrayList<>();
         COMMENTS.forEach((file, comments) -> comments.forEach(comment ->
                 SOURCE.matcher(comment).results().forEach(source -> violations.add(file + ": " + source.group()))));
-        assertThat(violations).as("cite a page in docs/ with a heading, an RFC, a URL, or a paper with its year").isEmpty();
+        assertThat(violations)
+                .as("cite a page in docs/ with a heading, an RFC, a URL, or a paper with its year")
+                .isEmpty();
     }
 
     @Test
     void architectureMatchesCode() throws IOException {
         String text = text(ROOT.resolve("ARCHITECTURE.md"));
-        List<String> types = TYPE.matcher(text).results().map(name -> name.group(1)).filter(name -> !JDK_TYPES.contains(name)).toList();
+        List<String> types = TYPE.matcher(text)
+                .results()
+                .map(name -> name.group(1))
+                .filter(name -> !JDK_TYPES.contains(name))
+                .toList();
         assertThat(types).hasSizeGreaterThan(10);
-        assertThat(types.stream().filter(name -> COMMENTS.keySet().stream().noneMatch(file -> file.endsWith("/" + name + ".java"))))
-                .as("types in ARCHITECTURE.md that do not exist; rename them there too").isEmpty();
-        assertThat(SourceTree.modules().stream().map(module -> "| `" + module.getFileName() + "` |").filter(row -> !text.contains(row)))
-                .as("modules without a row in ARCHITECTURE.md").isEmpty();
+        assertThat(types.stream()
+                        .filter(name ->
+                                COMMENTS.keySet().stream().noneMatch(file -> file.endsWith("/" + name + ".java"))))
+                .as("types in ARCHITECTURE.md that do not exist; rename them there too")
+                .isEmpty();
+        assertThat(SourceTree.modules().stream()
+                        .map(module -> "| `" + module.getFileName() + "` |")
+                        .filter(row -> !text.contains(row)))
+                .as("modules without a row in ARCHITECTURE.md")
+                .isEmpty();
     }
 
     @Test
     void linksResolve() throws IOException {
         Map<String, List<String>> anchors = new HashMap<>();
-        HEADINGS.forEach((document, headings) -> anchors.put(document, headings.stream().map(DocumentsTest::anchor).toList()));
+        HEADINGS.forEach((document, headings) -> anchors.put(
+                document, headings.stream().map(DocumentsTest::anchor).toList()));
         List<String> dead = new ArrayList<>();
         for (String document : HEADINGS.keySet()) {
             Path file = ROOT.resolve(document);
             Matcher link = LINK.matcher(text(file));
             while (link.find()) {
-                Path target = link.group(1).isEmpty() ? file : file.resolveSibling(link.group(1)).normalize();
-                boolean resolves = link.group(2) == null ? Files.exists(target)
+                Path target = link.group(1).isEmpty()
+                        ? file
+                        : file.resolveSibling(link.group(1)).normalize();
+                boolean resolves = link.group(2) == null
+                        ? Files.exists(target)
                         : anchors.getOrDefault(name(target), List.of()).contains(link.group(2));
                 if (!resolves) dead.add(document + ": " + link.group());
             }
@@ -172,6 +200,8 @@ class DocumentsTest {
      * removed.
      */
     private static String anchor(String heading) {
-        return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
+        return heading.toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                .replace(' ', '-');
     }
 }

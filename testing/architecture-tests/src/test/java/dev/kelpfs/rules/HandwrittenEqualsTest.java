@@ -25,11 +25,15 @@ class HandwrittenEqualsTest {
     List<DynamicTest> equalsComparesEveryComponent() {
         List<? extends Class<?>> written = ProductionClasses.ALL.stream()
                 .filter(JavaClass::isRecord)
-                .filter(type -> !type.getMethod("equals", Object.class).getInstanceofChecks().isEmpty())
+                .filter(type -> !type.getMethod("equals", Object.class)
+                        .getInstanceofChecks()
+                        .isEmpty())
                 .map(JavaClass::reflect)
                 .toList();
         assertThat(written).isNotEmpty();
-        return written.stream().map(type -> DynamicTest.dynamicTest(type.getName(), () -> check(type))).toList();
+        return written.stream()
+                .map(type -> DynamicTest.dynamicTest(type.getName(), () -> check(type)))
+                .toList();
     }
 
     private static void check(Class<?> type) throws ReflectiveOperationException {
@@ -41,7 +45,9 @@ class HandwrittenEqualsTest {
         for (int i = 0; i < components.length; i++) {
             int[] changed = all.clone();
             changed[i] = OTHER;
-            assertThat(create(type, changed)).as("with a different %s", components[i].getName()).isNotEqualTo(one);
+            assertThat(create(type, changed))
+                    .as("with a different %s", components[i].getName())
+                    .isNotEqualTo(one);
         }
     }
 

@@ -31,8 +31,12 @@ class ModuleDependenciesTest {
             Map.entry("client", Set.of("core", "wire", "rpc")),
             Map.entry("repair", Set.of("core", "wire", "rpc", "storage")),
             Map.entry("consensus", Set.of("core", "wire", "disk", "rpc")),
-            Map.entry("master", Set.of("core", "wire", "disk", "http", "rpc", "serving", "client", "repair", "consensus")),
-            Map.entry("volume", Set.of("core", "wire", "disk", "storage", "http", "content", "image", "rpc", "serving", "client")),
+            Map.entry(
+                    "master",
+                    Set.of("core", "wire", "disk", "http", "rpc", "serving", "client", "repair", "consensus")),
+            Map.entry(
+                    "volume",
+                    Set.of("core", "wire", "disk", "storage", "http", "content", "image", "rpc", "serving", "client")),
             Map.entry("entry", Set.of("core", "wire")),
             Map.entry("chunks", Set.of("core", "wire", "rpc", "client", "entry")),
             Map.entry("filerclient", Set.of("core", "wire", "rpc", "client", "entry", "chunks")),
@@ -41,35 +45,169 @@ class ModuleDependenciesTest {
             Map.entry("filerstore", Set.of("core", "wire")),
             // The namespace must not depend on HTTP or gRPC.
             Map.entry("namespace", Set.of("core", "wire", "disk", "client", "entry", "chunks", "filerstore")),
-            Map.entry("filesystem", Set.of(
-                    "core", "wire", "http", "content", "serving", "client", "volume", "entry", "chunks", "filerclient", "remote",
-                    "namespace")),
-            Map.entry("filer", Set.of(
-                    "core", "wire", "disk", "http", "content", "rpc", "serving", "client", "entry", "chunks", "filerclient", "filerstore",
-                    "remote", "namespace", "filesystem", "master", "volume")),
+            Map.entry(
+                    "filesystem",
+                    Set.of(
+                            "core",
+                            "wire",
+                            "http",
+                            "content",
+                            "serving",
+                            "client",
+                            "volume",
+                            "entry",
+                            "chunks",
+                            "filerclient",
+                            "remote",
+                            "namespace")),
+            Map.entry(
+                    "filer",
+                    Set.of(
+                            "core",
+                            "wire",
+                            "disk",
+                            "http",
+                            "content",
+                            "rpc",
+                            "serving",
+                            "client",
+                            "entry",
+                            "chunks",
+                            "filerclient",
+                            "filerstore",
+                            "remote",
+                            "namespace",
+                            "filesystem",
+                            "master",
+                            "volume")),
             Map.entry("identity", Set.of("core", "wire", "content", "entry", "filesystem")),
-            Map.entry("s3", Set.of(
-                    "core", "wire", "disk", "http", "content", "rpc", "serving", "client", "entry", "chunks", "filerclient", "filesystem",
-                    "identity")),
+            Map.entry(
+                    "s3",
+                    Set.of(
+                            "core",
+                            "wire",
+                            "disk",
+                            "http",
+                            "content",
+                            "rpc",
+                            "serving",
+                            "client",
+                            "entry",
+                            "chunks",
+                            "filerclient",
+                            "filesystem",
+                            "identity")),
             Map.entry("mount", Set.of("core", "wire", "disk", "client", "entry", "chunks", "filerclient")),
-            Map.entry("webdav", Set.of(
-                    "core", "wire", "http", "content", "serving", "client", "entry", "chunks", "filerclient", "filesystem",
-                    "identity")),
-            Map.entry("sftp", Set.of(
-                    "core", "wire", "http", "serving", "client", "entry", "chunks", "filerclient", "filesystem", "identity")),
+            Map.entry(
+                    "webdav",
+                    Set.of(
+                            "core",
+                            "wire",
+                            "http",
+                            "content",
+                            "serving",
+                            "client",
+                            "entry",
+                            "chunks",
+                            "filerclient",
+                            "filesystem",
+                            "identity")),
+            Map.entry(
+                    "sftp",
+                    Set.of(
+                            "core",
+                            "wire",
+                            "http",
+                            "serving",
+                            "client",
+                            "entry",
+                            "chunks",
+                            "filerclient",
+                            "filesystem",
+                            "identity")),
             Map.entry("sync", Set.of("core", "wire", "disk", "client", "entry", "chunks", "filerclient", "remote")),
-            Map.entry("shell", Set.of(
-                    "repair", "core", "flags", "wire", "rpc", "entry", "chunks", "filerclient", "remote", "identity", "sync")),
-            Map.entry("console", Set.of(
-                    "core", "wire", "disk", "http", "rpc", "serving", "entry", "chunks", "filerclient", "filesystem", "remote", "identity",
-                    "s3", "shell", "sync")),
+            Map.entry(
+                    "shell",
+                    Set.of(
+                            "repair",
+                            "core",
+                            "flags",
+                            "wire",
+                            "rpc",
+                            "entry",
+                            "chunks",
+                            "filerclient",
+                            "remote",
+                            "identity",
+                            "sync")),
+            Map.entry(
+                    "console",
+                    Set.of(
+                            "core",
+                            "wire",
+                            "disk",
+                            "http",
+                            "rpc",
+                            "serving",
+                            "entry",
+                            "chunks",
+                            "filerclient",
+                            "filesystem",
+                            "remote",
+                            "identity",
+                            "s3",
+                            "shell",
+                            "sync")),
             Map.entry("hadoop", Set.of("core", "wire", "client", "entry", "chunks", "filerclient")),
-            Map.entry("cli", Set.of(
-                    "core", "flags", "wire", "disk", "storage", "http", "content", "image", "rpc", "serving", "client", "consensus",
-                    "master", "volume", "entry", "namespace", "filesystem", "filer", "identity", "s3", "webdav", "sftp", "repair", "shell",
-                    "chunks", "filerclient", "remote", "sync", "filerstore", "mount", "console")),
-            Map.entry("cluster", Set.of(
-                    "core", "disk", "http", "rpc", "serving", "master", "volume", "filesystem", "filer", "identity", "s3", "wire")),
+            Map.entry(
+                    "cli",
+                    Set.of(
+                            "core",
+                            "flags",
+                            "wire",
+                            "disk",
+                            "storage",
+                            "http",
+                            "content",
+                            "image",
+                            "rpc",
+                            "serving",
+                            "client",
+                            "consensus",
+                            "master",
+                            "volume",
+                            "entry",
+                            "namespace",
+                            "filesystem",
+                            "filer",
+                            "identity",
+                            "s3",
+                            "webdav",
+                            "sftp",
+                            "repair",
+                            "shell",
+                            "chunks",
+                            "filerclient",
+                            "remote",
+                            "sync",
+                            "filerstore",
+                            "mount",
+                            "console")),
+            Map.entry(
+                    "cluster",
+                    Set.of(
+                            "core",
+                            "disk",
+                            "http",
+                            "rpc",
+                            "serving",
+                            "master",
+                            "volume",
+                            "filesystem",
+                            "filer",
+                            "identity",
+                            "s3",
+                            "wire")),
             Map.entry("nio", Set.of("core", "wire", "client", "entry", "chunks", "filerclient")),
             Map.entry("clients", Set.of("nio", "client", "filerclient")),
             // This is the only Kelp module on an application's class path.
@@ -83,11 +221,16 @@ class ModuleDependenciesTest {
             String module = moduleOf(type);
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 String other = moduleOf(dependency.getTargetClass());
-                if (other.isEmpty() || other.equals(module) || ALLOWED_DEPENDENCIES.getOrDefault(module, Set.of()).contains(other)) continue;
+                if (other.isEmpty()
+                        || other.equals(module)
+                        || ALLOWED_DEPENDENCIES.getOrDefault(module, Set.of()).contains(other)) continue;
                 violations.add(module + " -> " + other + " in " + dependency.getDescription());
             }
         }
-        assertThat(violations).as("forbidden dependencies; move the code to a module that may use both, or invert the dependency" + " with an interface in the lower module").isEmpty();
+        assertThat(violations)
+                .as("forbidden dependencies; move the code to a module that may use both, or invert the dependency"
+                        + " with an interface in the lower module")
+                .isEmpty();
     }
 
     @Test
@@ -96,7 +239,8 @@ class ModuleDependenciesTest {
         for (JavaClass type : ProductionClasses.ALL) {
             if (!moduleOf(type).equals("filer") || type.getPackageName().equals("dev.kelpfs.filer.cluster")) continue;
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-                if (Set.of("master", "volume").contains(moduleOf(dependency.getTargetClass()))) violations.add(dependency.getDescription());
+                if (Set.of("master", "volume").contains(moduleOf(dependency.getTargetClass())))
+                    violations.add(dependency.getDescription());
             }
         }
         assertThat(violations).isEmpty();
@@ -107,8 +251,12 @@ class ModuleDependenciesTest {
         Set<String> modules = new TreeSet<>();
         ProductionClasses.ALL.forEach(type -> modules.add(moduleOf(type)));
 
-        assertThat(ALLOWED_DEPENDENCIES.keySet()).as("declare a new module's allowed dependencies here and in ARCHITECTURE.md").containsAll(modules);
-        assertThat(modules).as("modules found; too few means that this test checks nothing").hasSizeGreaterThan(8);
+        assertThat(ALLOWED_DEPENDENCIES.keySet())
+                .as("declare a new module's allowed dependencies here and in ARCHITECTURE.md")
+                .containsAll(modules);
+        assertThat(modules)
+                .as("modules found; too few means that this test checks nothing")
+                .hasSizeGreaterThan(8);
     }
 
     @Test
@@ -117,7 +265,9 @@ class ModuleDependenciesTest {
         for (String module : ALLOWED_DEPENDENCIES.keySet()) {
             if (!module.equals("wire")) cycles.addAll(PackageCycles.in(ProductionClasses.ALL, "dev.kelpfs." + module));
         }
-        assertThat(cycles).as("cyclic package dependencies; one of the packages has more than one responsibility").isEmpty();
+        assertThat(cycles)
+                .as("cyclic package dependencies; one of the packages has more than one responsibility")
+                .isEmpty();
     }
 
     private static String moduleOf(JavaClass type) {

@@ -24,7 +24,8 @@ final class PackageCycles {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 String target = dependency.getTargetClass().getPackageName();
                 if (below(target, root) && !target.equals(type.getPackageName())) {
-                    uses.computeIfAbsent(type.getPackageName(), from -> new TreeSet<>()).add(target);
+                    uses.computeIfAbsent(type.getPackageName(), from -> new TreeSet<>())
+                            .add(target);
                 }
             }
         }

@@ -6,8 +6,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 
 /** The production classes of all modules. Imported once, because they take about 300 MB. */
 final class ProductionClasses {
-    static final JavaClasses ALL =
-            new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dev.kelpfs");
+    static final JavaClasses ALL = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("dev.kelpfs");
 
     private ProductionClasses() {}
 }

@@ -18,7 +18,8 @@ final class SourceTree {
         List<Path> modules = new ArrayList<>();
         for (Path group : directories(ROOT)) {
             for (Path module : directories(group)) {
-                if (Files.exists(module.resolve("pom.xml")) && Files.isDirectory(module.resolve("src"))) modules.add(module);
+                if (Files.exists(module.resolve("pom.xml")) && Files.isDirectory(module.resolve("src")))
+                    modules.add(module);
             }
         }
         return modules;
@@ -32,17 +33,22 @@ final class SourceTree {
                 // A module may group its projects in a subdirectory.
                 if (Files.exists(inside.resolve("pom.xml"))) projects.add(inside);
                 else if (!inside.endsWith("src") && !inside.endsWith("target")) {
-                    directories(inside).stream().filter(each -> Files.exists(each.resolve("pom.xml"))).forEach(projects::add);
+                    directories(inside).stream()
+                            .filter(each -> Files.exists(each.resolve("pom.xml")))
+                            .forEach(projects::add);
                 }
             }
         }
-        return projects.stream().filter(each -> Files.isDirectory(each.resolve("src"))).toList();
+        return projects.stream()
+                .filter(each -> Files.isDirectory(each.resolve("src")))
+                .toList();
     }
 
     /** Returns the non-hidden subdirectories. Tolerates files being created and deleted concurrently. */
     private static List<Path> directories(Path parent) throws IOException {
         try (Stream<Path> entries = Files.list(parent)) {
-            return entries.filter(entry -> !entry.getFileName().toString().startsWith(".") && Files.isDirectory(entry)).toList();
+            return entries.filter(entry -> !entry.getFileName().toString().startsWith(".") && Files.isDirectory(entry))
+                    .toList();
         }
     }
 }

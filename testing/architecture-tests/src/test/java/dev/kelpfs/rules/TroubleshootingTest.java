@@ -30,27 +30,136 @@ class TroubleshootingTest {
                     + "|files/(?!chunks|entry|filer-client)[^/]+|gateways/(?!hadoop)[^/]+|tools/cli)"
                     + "/src/main/java/dev/kelpfs/(?!cli/(?!server/|configuration/|mount/)).*\\.java");
     /** Matches rejections of an invalid request or flag, whose message goes to the caller, who has the context. */
-    private static final Pattern CALLER_ERRORS = Pattern.compile("HttpException\\(4(?!09)|IllegalArgumentException|NamespaceException"
-            + "|S3Error\\.|IamError\\.|StepFailedException|InvalidArgumentsException|Flag\\.");
+    private static final Pattern CALLER_ERRORS =
+            Pattern.compile("HttpException\\(4(?!09)|IllegalArgumentException|NamespaceException"
+                    + "|S3Error\\.|IamError\\.|StepFailedException|InvalidArgumentsException|Flag\\.");
 
-    private static final Pattern TOKEN = Pattern.compile("/\\*.*?\\*/|//[^\\n]*|\"\"\".*?\"\"\"|\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\""
-            + "|'(?:\\\\.|[^'\\\\])++'|([;{}])|[^\\s+;{}\"'/]++|/", Pattern.DOTALL);
+    private static final Pattern TOKEN = Pattern.compile(
+            "/\\*.*?\\*/|//[^\\n]*|\"\"\".*?\"\"\"|\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\""
+                    + "|'(?:\\\\.|[^'\\\\])++'|([;{}])|[^\\s+;{}\"'/]++|/",
+            Pattern.DOTALL);
     /** Matches the first word of a clause, which may be a command such as volume.fsck. */
-    private static final Pattern CLAUSE = Pattern.compile("(?:[;.]|(?<=[a-z])\\?) ([A-Za-z]+(?:\\.[a-z][A-Za-z]*)*)(?=[ :.,])");
+    private static final Pattern CLAUSE =
+            Pattern.compile("(?:[;.]|(?<=[a-z])\\?) ([A-Za-z]+(?:\\.[a-z][A-Za-z]*)*)(?=[ :.,])");
+
     private static final Pattern HTML = Pattern.compile("<[a-z]");
     /** Words that start a statement rather than an instruction, as do words ending in -ing. */
     private static final Set<String> NO_STEP = Set.of(
-            "a", "an", "the", "it", "its", "this", "that", "these", "those", "they", "their", "there", "nothing", "nobody", "no", "none",
-            "not", "some", "all", "any", "each", "every", "everybody", "most", "both", "other", "others", "only", "one", "two", "is", "are",
-            "was", "were", "has", "have", "had", "can", "cannot", "did", "in", "on", "at", "of", "for", "from", "by", "with", "without",
-            "until", "while", "when", "where", "which", "who", "what", "whose", "whether", "and", "or", "but", "as", "so", "then", "else",
-            "otherwise", "still", "already", "also", "next", "new", "old", "expected", "got", "known", "asked", "yet", "reserved", "failed",
-            "waits", "clients", "clusters", "members", "leader", "changes", "directories", "files", "filers", "large", "values", "volume", "anyone", "writes", "runs", "term", "could", "configured", "repair", "first", "shards", "deleted", "harmless", "error", "skipped", "masters", "now", "records", "objects", "events", "last");
+            "a",
+            "an",
+            "the",
+            "it",
+            "its",
+            "this",
+            "that",
+            "these",
+            "those",
+            "they",
+            "their",
+            "there",
+            "nothing",
+            "nobody",
+            "no",
+            "none",
+            "not",
+            "some",
+            "all",
+            "any",
+            "each",
+            "every",
+            "everybody",
+            "most",
+            "both",
+            "other",
+            "others",
+            "only",
+            "one",
+            "two",
+            "is",
+            "are",
+            "was",
+            "were",
+            "has",
+            "have",
+            "had",
+            "can",
+            "cannot",
+            "did",
+            "in",
+            "on",
+            "at",
+            "of",
+            "for",
+            "from",
+            "by",
+            "with",
+            "without",
+            "until",
+            "while",
+            "when",
+            "where",
+            "which",
+            "who",
+            "what",
+            "whose",
+            "whether",
+            "and",
+            "or",
+            "but",
+            "as",
+            "so",
+            "then",
+            "else",
+            "otherwise",
+            "still",
+            "already",
+            "also",
+            "next",
+            "new",
+            "old",
+            "expected",
+            "got",
+            "known",
+            "asked",
+            "yet",
+            "reserved",
+            "failed",
+            "waits",
+            "clients",
+            "clusters",
+            "members",
+            "leader",
+            "changes",
+            "directories",
+            "files",
+            "filers",
+            "large",
+            "values",
+            "volume",
+            "anyone",
+            "writes",
+            "runs",
+            "term",
+            "could",
+            "configured",
+            "repair",
+            "first",
+            "shards",
+            "deleted",
+            "harmless",
+            "error",
+            "skipped",
+            "masters",
+            "now",
+            "records",
+            "objects",
+            "events",
+            "last");
 
     private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
     /** Messages from other software that users also look up on this page. */
-    private static final Set<String> THIRD_PARTY_MESSAGES =
-            Set.of("Network closed for unknown reason", "PKIX path building failed", "UnknownHostException: bucket.localhost");
+    private static final Set<String> THIRD_PARTY_MESSAGES = Set.of(
+            "Network closed for unknown reason", "PKIX path building failed", "UnknownHostException: bucket.localhost");
 
     /**
      * A message found in the sources.
@@ -61,8 +170,12 @@ class TroubleshootingTest {
     private record Message(String file, String text, boolean isForOperators) {
         /** Returns the first word of each next step in the message. */
         private Stream<MatchResult> steps() {
-            return HTML.matcher(text).find() ? Stream.of() : CLAUSE.matcher(text).results()
-                    .filter(clause -> !NO_STEP.contains(clause.group(1).toLowerCase(Locale.ROOT)) && !clause.group(1).endsWith("ing"));
+            return HTML.matcher(text).find()
+                    ? Stream.of()
+                    : CLAUSE.matcher(text)
+                            .results()
+                            .filter(clause -> !NO_STEP.contains(clause.group(1).toLowerCase(Locale.ROOT))
+                                    && !clause.group(1).endsWith("ing"));
         }
 
         boolean has(String words) {
@@ -78,7 +191,9 @@ class TroubleshootingTest {
         /** Returns a template row for the page. */
         String row() {
             MatchResult step = steps().findFirst().orElseThrow();
-            return file + ":\n    | `" + text.substring(0, step.start()).strip() + "` | (cause) | " + text.substring(step.start(1)) + " |\n    (if \"" + step.group(1) + "\" does not start an instruction, add it to NO_STEP)";
+            return file + ":\n    | `" + text.substring(0, step.start()).strip() + "` | (cause) | "
+                    + text.substring(step.start(1)) + " |\n    (if \"" + step.group(1)
+                    + "\" does not start an instruction, add it to NO_STEP)";
         }
     }
 
@@ -90,14 +205,16 @@ class TroubleshootingTest {
     static void read() throws IOException {
         for (Path module : SourceTree.modules()) {
             try (Stream<Path> walk = Files.walk(module.resolve("src"))) {
-                for (Path file : walk.filter(each -> each.toString().endsWith(".java")).toList()) {
+                for (Path file :
+                        walk.filter(each -> each.toString().endsWith(".java")).toList()) {
                     String name = SourceTree.ROOT.relativize(file).toString().replace('\\', '/');
                     if (name.contains("/src/main/")) addMessages(name, Files.readString(file));
                 }
             }
         }
         for (String line : Files.readAllLines(PAGE)) {
-            if (line.startsWith("|")) SPAN.matcher(line.split(" \\| ")[0]).results().forEach(span -> ROWS.add(span.group(1)));
+            if (line.startsWith("|"))
+                SPAN.matcher(line.split(" \\| ")[0]).results().forEach(span -> ROWS.add(span.group(1)));
         }
     }
 
@@ -110,8 +227,10 @@ class TroubleshootingTest {
         for (Matcher token = TOKEN.matcher(source); token.find(); ) {
             if (token.group(2) != null) {
                 if (!text.isEmpty()) {
-                    boolean isForOperators = isServer && !CALLER_ERRORS.matcher(code).find();
-                    MESSAGES.add(new Message(file, text.toString().replace("{}", "…").replace("\\\"", "\""), isForOperators));
+                    boolean isForOperators =
+                            isServer && !CALLER_ERRORS.matcher(code).find();
+                    MESSAGES.add(new Message(
+                            file, text.toString().replace("{}", "…").replace("\\\"", "\""), isForOperators));
                 }
                 text.setLength(0);
                 code.setLength(0);
@@ -128,10 +247,16 @@ class TroubleshootingTest {
 
     @Test
     void pageListsEveryActionableMessage() {
-        List<Message> steps = MESSAGES.stream().filter(message -> message.isForOperators && message.steps().findAny().isPresent()).toList();
+        List<Message> steps = MESSAGES.stream()
+                .filter(message ->
+                        message.isForOperators && message.steps().findAny().isPresent())
+                .toList();
         assertThat(steps).as("messages found in the sources").hasSizeGreaterThan(100);
-        assertThat(steps.stream().filter(message -> ROWS.stream().noneMatch(message::has)).map(Message::row))
-                .as("add these to the relevant section of " + PAGE.getFileName() + ", or add an excerpt to a matching row")
+        assertThat(steps.stream()
+                        .filter(message -> ROWS.stream().noneMatch(message::has))
+                        .map(Message::row))
+                .as("add these to the relevant section of " + PAGE.getFileName()
+                        + ", or add an excerpt to a matching row")
                 .isEmpty();
     }
 
@@ -139,7 +264,11 @@ class TroubleshootingTest {
     void pageHasNoStaleMessages() throws IOException {
         List<Message> all = new ArrayList<>(MESSAGES);
         all.add(new Message("weed", Files.readString(SourceTree.ROOT.resolve("weed")), false));
-        assertThat(ROWS.stream().filter(words -> !THIRD_PARTY_MESSAGES.contains(words) && all.stream().noneMatch(message -> message.has(words))))
-                .as("these excerpts no longer occur in the sources;" + " update the row to match the message, or delete it").isEmpty();
+        assertThat(ROWS.stream()
+                        .filter(words -> !THIRD_PARTY_MESSAGES.contains(words)
+                                && all.stream().noneMatch(message -> message.has(words))))
+                .as("these excerpts no longer occur in the sources;"
+                        + " update the row to match the message, or delete it")
+                .isEmpty();
     }
 }

@@ -52,7 +52,8 @@ final class ApacheHttpClient implements RealClient {
 
     @Override
     public String version() {
-        VersionInfo version = VersionInfo.loadVersionInfo("org.apache.hc.client5", getClass().getClassLoader());
+        VersionInfo version =
+                VersionInfo.loadVersionInfo("org.apache.hc.client5", getClass().getClassLoader());
         return "Apache HttpClient " + (version == null ? "5" : version.getRelease());
     }
 
@@ -77,14 +78,22 @@ final class ApacheHttpClient implements RealClient {
             for (HttpMultipartMode mode : HttpMultipartMode.values()) {
                 String url = site.newFileUrl();
                 HttpPost post = new HttpPost(url);
-                post.setEntity(MultipartEntityBuilder.create().setMode(mode).setCharset(StandardCharsets.UTF_8)
-                        .addTextBody("title", "A day").addBinaryBody("file", file.toFile()).build());
+                post.setEntity(MultipartEntityBuilder.create()
+                        .setMode(mode)
+                        .setCharset(StandardCharsets.UTF_8)
+                        .addTextBody("title", "A day")
+                        .addBinaryBody("file", file.toFile())
+                        .build());
                 Response response = execute(client, post);
-                assertThat(response.status()).as(new String(response.body(), StandardCharsets.UTF_8)).isEqualTo(201);
+                assertThat(response.status())
+                        .as(new String(response.body(), StandardCharsets.UTF_8))
+                        .isEqualTo(201);
                 site.assertStored(url, file);
                 // The other modes send a non-ASCII file name as question marks or percent-encoded.
                 boolean keepsNames = mode == HttpMultipartMode.LEGACY;
-                if (keepsNames) assertThat(new String(response.body(), StandardCharsets.UTF_8)).contains(ClientSite.NAME);
+                if (keepsNames)
+                    assertThat(new String(response.body(), StandardCharsets.UTF_8))
+                            .contains(ClientSite.NAME);
             }
         }
     }
@@ -94,7 +103,8 @@ final class ApacheHttpClient implements RealClient {
         String url = site.newFileUrl();
         HttpPost post = new HttpPost(url);
         post.setEntity(MultipartEntityBuilder.create()
-                .addBinaryBody("file", new ByteArrayInputStream(content), ContentType.IMAGE_PNG, "a.png").build());
+                .addBinaryBody("file", new ByteArrayInputStream(content), ContentType.IMAGE_PNG, "a.png")
+                .build());
         try (CloseableHttpClient client = HttpClients.createDefault()) {
             assertThat(execute(client, post).status()).isEqualTo(201);
         }
@@ -117,12 +127,15 @@ final class ApacheHttpClient implements RealClient {
 
     private static void waitsForContinue(ClientSite site) throws Exception {
         byte[] content = Files.readAllBytes(site.file(LARGE));
-        RequestConfig waits = RequestConfig.custom().setExpectContinueEnabled(true).build();
+        RequestConfig waits =
+                RequestConfig.custom().setExpectContinueEnabled(true).build();
         String url = site.newFileUrl();
-        try (CloseableHttpClient client = HttpClients.custom().setDefaultRequestConfig(waits).build()) {
+        try (CloseableHttpClient client =
+                HttpClients.custom().setDefaultRequestConfig(waits).build()) {
             for (boolean good : List.of(true, false, true)) {
                 HttpPut put = new HttpPut(good ? url : url + "zz");
-                put.setEntity(new InputStreamEntity(new ByteArrayInputStream(content), ContentType.APPLICATION_OCTET_STREAM));
+                put.setEntity(
+                        new InputStreamEntity(new ByteArrayInputStream(content), ContentType.APPLICATION_OCTET_STREAM));
                 assertThat(execute(client, put).status()).isIn(good ? List.of(201, 204) : List.of(400));
             }
         }
@@ -133,9 +146,13 @@ final class ApacheHttpClient implements RealClient {
         String text = "the same words again and again ".repeat(1000);
         String url = site.newFileUrl();
         site.form(url, "words.txt", text.getBytes(StandardCharsets.US_ASCII), "text/plain");
-        assertThat(site.get(url, "Accept-Encoding", "gzip").header("Content-Encoding")).as("stored compressed").isEqualTo("gzip");
+        assertThat(site.get(url, "Accept-Encoding", "gzip").header("Content-Encoding"))
+                .as("stored compressed")
+                .isEqualTo("gzip");
         try (CloseableHttpClient client = HttpClients.createDefault()) {
-            assertThat(execute(client, new HttpGet(url)).body()).asString(StandardCharsets.US_ASCII).isEqualTo(text);
+            assertThat(execute(client, new HttpGet(url)).body())
+                    .asString(StandardCharsets.US_ASCII)
+                    .isEqualTo(text);
         }
     }
 

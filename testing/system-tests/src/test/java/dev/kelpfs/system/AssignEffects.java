@@ -25,7 +25,8 @@ record AssignEffects(String name, String value, String member, String expected, 
             new AssignEffects("dataNode", "outside", "", "outside", "10.9.9.9:1"));
 
     /** Numeric parameters, for which any other text must be rejected. */
-    static final List<String> NUMBERS = List.of("count", "dataSize", "writableVolumeCount", "preallocate", "memoryMapMaxSizeMb");
+    static final List<String> NUMBERS =
+            List.of("count", "dataSize", "writableVolumeCount", "preallocate", "memoryMapMaxSizeMb");
 
     /** Parameters that are tested elsewhere or have no effect. */
     static final Map<String, String> ELSEWHERE = Map.ofEntries(

@@ -56,18 +56,33 @@ class BadRequestsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "invalid,needle", "not-a-vid/not-a-fid", "3", "3,", "3,01", "x,0163703712345678", "3,01637037zz000000",
-        "3,000000000000000000000000001637037d6", "-1,0163703712345678", "0x3,0163703712345678", "3,0163703712345678_x",
-        "3,ffffffffffffffff12345678_1", "3/0163703712345678/name/more"
-    })
+    @ValueSource(
+            strings = {
+                "invalid,needle",
+                "not-a-vid/not-a-fid",
+                "3",
+                "3,",
+                "3,01",
+                "x,0163703712345678",
+                "3,01637037zz000000",
+                "3,000000000000000000000000001637037d6",
+                "-1,0163703712345678",
+                "0x3,0163703712345678",
+                "3,0163703712345678_x",
+                "3,ffffffffffffffff12345678_1",
+                "3/0163703712345678/name/more"
+            })
     void rejectsInvalidIdForEveryMethod(String id) throws Exception {
         FullResponse read = http.get(server.volume() + "/" + id);
         assertThat(read.status()).as("GET").isEqualTo(400);
         assertThat(read.text()).contains("invalid file id in path", "such as /3,01637037d6");
         assertThat(http.head(server.volume() + "/" + id).status()).as("HEAD").isEqualTo(400);
-        assertThat(http.post(server.volume() + "/" + id, BINARY, content).status()).as("POST").isEqualTo(400);
-        assertThat(http.delete(server.volume() + "/" + id).status()).as("DELETE").isIn(400, 404);
+        assertThat(http.post(server.volume() + "/" + id, BINARY, content).status())
+                .as("POST")
+                .isEqualTo(400);
+        assertThat(http.delete(server.volume() + "/" + id).status())
+                .as("DELETE")
+                .isIn(400, 404);
     }
 
     @Test
@@ -79,7 +94,9 @@ class BadRequestsIT {
             assertThat(deleted.status()).isEqualTo(404);
             assertThat(deleted.json().get("size").asInt()).isZero();
         }
-        assertThat(http.post(server.volume() + "/999999,0163703712345678", BINARY, content).status()).isEqualTo(500);
+        assertThat(http.post(server.volume() + "/999999,0163703712345678", BINARY, content)
+                        .status())
+                .isEqualTo(500);
     }
 
     @Test
@@ -107,11 +124,16 @@ class BadRequestsIT {
             raw.send(new byte[50_000]);
             if (orderly) raw.finish();
             else raw.abort();
-            if (orderly) assertThat(raw.statusLine()).as("any response must not be a success").doesNotContain(" 20");
+            if (orderly)
+                assertThat(raw.statusLine())
+                        .as("any response must not be a success")
+                        .doesNotContain(" 20");
             raw.close();
         }
         assertThat(http.get(url(next)).status()).isEqualTo(404);
-        assertThat(http.post(url(next), BINARY, content).status()).as("the id is still usable").isEqualTo(201);
+        assertThat(http.post(url(next), BINARY, content).status())
+                .as("the id is still usable")
+                .isEqualTo(201);
         assertThat(http.get(url(next)).body()).isEqualTo(content);
     }
 
@@ -181,11 +203,15 @@ class BadRequestsIT {
     @Test
     void rejectsInvalidHttp() throws Exception {
         for (String nonsense : List.of(
-                "\r\n\r\n\r\n", "GET\r\n\r\n", "POST / HTTP/9.9\r\n\r\n", "\u0016\u0003\u0001\u0002\u0000\u0001",
+                "\r\n\r\n\r\n",
+                "GET\r\n\r\n",
+                "POST / HTTP/9.9\r\n\r\n",
+                "\u0016\u0003\u0001\u0002\u0000\u0001",
                 "GET / HTTP/1.1\r\nHost x\r\n\r\n",
                 "POST /3,01 HTTP/1.1\r\nHost: x\r\nContent-Length: -5\r\n\r\n",
                 "POST /3,01 HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
-                "GET /" + "a".repeat(1 << 20) + " HTTP/1.1\r\n\r\n", "GET / HTTP/1.1\r\n" + "X: y\r\n".repeat(100_000))) {
+                "GET /" + "a".repeat(1 << 20) + " HTTP/1.1\r\n\r\n",
+                "GET / HTTP/1.1\r\n" + "X: y\r\n".repeat(100_000))) {
             for (String address : List.of(server.volume(), server.master())) {
                 try (RawHttp raw = new RawHttp(address)) {
                     raw.send(nonsense);
@@ -217,7 +243,9 @@ class BadRequestsIT {
             raw.send("POST /" + place.id() + " HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n");
             raw.abort();
         }
-        Await.until("the server still responds", Duration.ofSeconds(30),
+        Await.until(
+                "the server still responds",
+                Duration.ofSeconds(30),
                 () -> http.get(server.volume() + "/healthz").status() == 200);
     }
 

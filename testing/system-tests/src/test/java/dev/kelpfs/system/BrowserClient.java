@@ -52,23 +52,37 @@ final class BrowserClient implements RealClient {
 
     /** Returns the DOM after the page's scripts have run. */
     private static String dom(ClientSite site, String url) throws Exception {
-        List<String> command = new ArrayList<>(List.of(browser().orElseThrow(), "--headless", "--no-sandbox", "--disable-gpu",
-                "--disable-dev-shm-usage", "--no-first-run", "--user-data-dir=" + site.target().getParent(),
-                "--virtual-time-budget=20000", "--dump-dom", url));
+        List<String> command = new ArrayList<>(List.of(
+                browser().orElseThrow(),
+                "--headless",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--disable-dev-shm-usage",
+                "--no-first-run",
+                "--user-data-dir=" + site.target().getParent(),
+                "--virtual-time-budget=20000",
+                "--dump-dom",
+                url));
         return site.run(command, 0);
     }
 
     private static String page(ClientSite site, String html) throws Exception {
         String url = site.newFileUrl();
-        site.form(url, "page.html", ("<!DOCTYPE html><meta charset=utf-8>" + html).getBytes(StandardCharsets.UTF_8), "text/html");
+        site.form(
+                url,
+                "page.html",
+                ("<!DOCTYPE html><meta charset=utf-8>" + html).getBytes(StandardCharsets.UTF_8),
+                "text/html");
         return url;
     }
 
     private static void form(ClientSite site) throws Exception {
         String target = site.newFileUrl();
-        String page = page(site, "<form method=post enctype=multipart/form-data action=\"" + target + "\">"
-                + "<input name=title value=\"A day\"><input type=file id=file name=file><button id=send>Send</button></form>"
-                + "<script>" + SELECT_FILE_SCRIPT + "document.getElementById('send').click();</script>");
+        String page = page(
+                site,
+                "<form method=post enctype=multipart/form-data action=\"" + target + "\">"
+                        + "<input name=title value=\"A day\"><input type=file id=file name=file><button id=send>Send</button></form>"
+                        + "<script>" + SELECT_FILE_SCRIPT + "document.getElementById('send').click();</script>");
         assertThat(dom(site, page)).as("the response is displayed").contains("\"name\":\"a ä b.txt\"", "\"size\":15");
         FullResponse response = site.assertStored(target, "what was chosen".getBytes(StandardCharsets.US_ASCII));
         assertThat(response.header("Content-Type")).startsWith("text/plain");
@@ -101,20 +115,28 @@ final class BrowserClient implements RealClient {
                 window.onload = () => document.getElementById("out").textContent =
                     getComputedStyle(document.getElementById("out")).color + " " + document.images[0].naturalWidth;
                 """.getBytes(StandardCharsets.US_ASCII), "text/javascript");
-        String page = page(site, "<link rel=stylesheet href=\"" + style + "\"><script src=\"" + script + "\"></script>"
-                + "<img src=\"" + image + "\"><p id=out>nothing</p>");
+        String page = page(
+                site,
+                "<link rel=stylesheet href=\"" + style + "\"><script src=\"" + script + "\"></script>" + "<img src=\""
+                        + image + "\"><p id=out>nothing</p>");
         assertThat(dom(site, page)).contains(">rgb(1, 2, 3) 40<");
     }
 
     private static void images(ClientSite site) throws Exception {
         String image = image(site, 400, 300);
         String svg = site.newFileUrl();
-        site.form(svg, "a.svg", "<svg xmlns='http://www.w3.org/2000/svg' width='21' height='10'/>".getBytes(StandardCharsets.US_ASCII),
+        site.form(
+                svg,
+                "a.svg",
+                "<svg xmlns='http://www.w3.org/2000/svg' width='21' height='10'/>".getBytes(StandardCharsets.US_ASCII),
                 "image/svg+xml");
-        String page = page(site, "<img src=\"" + image + "?width=50\"><img src=\"" + svg + "\"><p id=out>nothing</p><script>"
-                + "window.onload = async () => { const part = await fetch('" + svg + "', {headers: {Range: 'bytes=0-3'}});"
-                + "document.getElementById('out').textContent = [document.images[0].naturalWidth, document.images[1].naturalWidth,"
-                + " part.status, await part.text()].join(' '); }</script>");
+        String page = page(
+                site,
+                "<img src=\"" + image + "?width=50\"><img src=\"" + svg + "\"><p id=out>nothing</p><script>"
+                        + "window.onload = async () => { const part = await fetch('" + svg
+                        + "', {headers: {Range: 'bytes=0-3'}});"
+                        + "document.getElementById('out').textContent = [document.images[0].naturalWidth, document.images[1].naturalWidth,"
+                        + " part.status, await part.text()].join(' '); }</script>");
         assertThat(dom(site, page)).contains(">50 21 206 &lt;svg<");
     }
 

@@ -42,7 +42,7 @@ final class ChangesGuide implements AutoCloseable {
         String program = GuideExamples.blocks(PAGE, "python").getFirst().replace("8000", String.valueOf(hook.http()));
         Path script = Files.writeString(directory.resolve("hook.py"), program);
         filer.put("/told/python.txt", "x");
-        awaitLine("hook", List.of("python3", script.toString()), "create /told/python\\.txt", () -> { });
+        awaitLine("hook", List.of("python3", script.toString()), "create /told/python\\.txt", () -> {});
     }
 
     void verifyJavaExample(FilerTree filer) throws Exception {

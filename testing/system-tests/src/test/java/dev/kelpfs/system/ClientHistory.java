@@ -124,7 +124,8 @@ final class ClientHistory {
         FileId id = place.get().id();
         Written file = new Written(id, place.get().url(), new Seed(random.nextLong()));
         FullResponse response = http.post(file.server + "/" + id, "application/octet-stream", bytes(file.content));
-        if (response.status() == 404) violations.add("assigned to a server that does not have the volume: " + id + ": " + response);
+        if (response.status() == 404)
+            violations.add("assigned to a server that does not have the volume: " + id + ": " + response);
         if (response.status() != 201) return;
         written.add(file);
         acknowledged.incrementAndGet();
@@ -148,7 +149,8 @@ final class ClientHistory {
         if (!keys.add(id.key().bits())) violations.add("the key of " + id + " was assigned twice");
         Volume actual = new Volume(place.url(), collection);
         Volume before = volumes.putIfAbsent(id.volume(), actual);
-        if (before != null && !before.equals(actual)) violations.add("volume id " + id.volume() + " refers to both " + before + " and " + actual);
+        if (before != null && !before.equals(actual))
+            violations.add("volume id " + id.volume() + " refers to both " + before + " and " + actual);
     }
 
     private void lookUp(Written file, SplittableRandom random) throws IOException, InterruptedException {
@@ -168,7 +170,8 @@ final class ClientHistory {
     private void readBack(Written file) throws IOException, InterruptedException {
         FullResponse response = http.get(file.server + "/" + file.id);
         boolean same = response.status() == 200 && Arrays.equals(response.body(), bytes(file.content));
-        if (!same && response.status() != 503) violations.add(file.id + " was acknowledged by " + file.server + ", which now returns: " + response);
+        if (!same && response.status() != 503)
+            violations.add(file.id + " was acknowledged by " + file.server + ", which now returns: " + response);
     }
 
     /**
@@ -177,7 +180,10 @@ final class ClientHistory {
      */
     private void expectFoundSoon(Written file, FullResponse first) throws InterruptedException {
         try {
-            Await.until("the volume of " + file.id + " is found", MasterCluster.TIMEOUT, () -> !isAlive(file.server) || isFound(file));
+            Await.until(
+                    "the volume of " + file.id + " is found",
+                    MasterCluster.TIMEOUT,
+                    () -> !isAlive(file.server) || isFound(file));
         } catch (AssertionError lost) {
             violations.add("the volume of " + file.id + " was not found: " + first.text());
         }

@@ -46,7 +46,9 @@ final class ClientSite {
 
     /** Returns the URL of the first of several new files; the others have the suffixes {@code _1} and so on. */
     String newFileUrls(int count) throws InterruptedException {
-        HttpFiles.Assignment newFileUrl = Await.value("a file id is assigned", Duration.ofSeconds(60),
+        HttpFiles.Assignment newFileUrl = Await.value(
+                "a file id is assigned",
+                Duration.ofSeconds(60),
                 () -> http.tryAssign(server.master(), "?count=" + count));
         return "http://" + newFileUrl.url() + "/" + newFileUrl.id();
     }
@@ -57,7 +59,8 @@ final class ClientSite {
     }
 
     Path write(String name, byte[] content) throws IOException {
-        return Files.write(Files.createDirectories(directory.resolve("files" + counter++)).resolve(name), content);
+        return Files.write(
+                Files.createDirectories(directory.resolve("files" + counter++)).resolve(name), content);
     }
 
     /** Returns an unused path for a download. */
@@ -77,7 +80,9 @@ final class ClientSite {
 
     /** Stores a file with a multipart form. */
     void form(String url, String name, byte[] content, String type) throws IOException, InterruptedException {
-        assertThat(http.postForm(url.substring("http://".length()), name, type, content).status()).isEqualTo(201);
+        assertThat(http.postForm(url.substring("http://".length()), name, type, content)
+                        .status())
+                .isEqualTo(201);
     }
 
     /** Checks that the stored file equals the original. */
@@ -103,12 +108,18 @@ final class ClientSite {
 
     String run(List<String> command, int exitCode) throws IOException, InterruptedException {
         File errors = Files.createTempFile(directory.path(), "err", ".txt").toFile();
-        Process process = new ProcessBuilder(command).directory(directory.path().toFile())
-                .redirectInput(new File("/dev/null")).redirectError(errors).start();
+        Process process = new ProcessBuilder(command)
+                .directory(directory.path().toFile())
+                .redirectInput(new File("/dev/null"))
+                .redirectError(errors)
+                .start();
         try {
             String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("%s exits", command).isTrue();
-            assertThat(process.exitValue()).as("%s printed %s and %s", command, out, Files.readString(errors.toPath()))
+            assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                    .as("%s exits", command)
+                    .isTrue();
+            assertThat(process.exitValue())
+                    .as("%s printed %s and %s", command, out, Files.readString(errors.toPath()))
                     .isEqualTo(exitCode);
             return out;
         } finally {
@@ -121,7 +132,9 @@ final class ClientSite {
     static boolean outputStartsWith(String prefix, String... command) {
         if (program(command[0]).isEmpty()) return false;
         try {
-            Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            Process process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).startsWith(prefix);
         } catch (IOException notStarted) {
             return false;
@@ -131,7 +144,10 @@ final class ClientSite {
     /** Finds an executable on the {@code PATH}. */
     static Optional<String> program(String... names) {
         return Stream.of(names)
-                .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(part -> Path.of(part, name)))
-                .filter(Files::isExecutable).map(Path::toString).findFirst();
+                .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .map(part -> Path.of(part, name)))
+                .filter(Files::isExecutable)
+                .map(Path::toString)
+                .findFirst();
     }
 }

@@ -17,7 +17,8 @@ import java.util.zip.GZIPOutputStream;
 
 /** Tests every way in which curl can upload a file. */
 final class CurlClient implements RealClient {
-    private static final byte[] TEXT = "the same words again and again ".repeat(1000).getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] TEXT =
+            "the same words again and again ".repeat(1000).getBytes(StandardCharsets.US_ASCII);
     private static final int LARGE = 5_000_000;
 
     @Override
@@ -28,14 +29,23 @@ final class CurlClient implements RealClient {
     @Override
     public Optional<String> missing() {
         // Older versions reject this option and print no version.
-        return ClientSite.outputStartsWith("curl ", "curl", "--fail-with-body", "-V") ? Optional.empty()
+        return ClientSite.outputStartsWith("curl ", "curl", "--fail-with-body", "-V")
+                ? Optional.empty()
                 : Optional.of("curl 7.76 or later is not installed (Debian: curl)");
     }
 
     @Override
     public String version() throws IOException, InterruptedException {
-        return new String(new ProcessBuilder("curl", "-V").start().getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                .lines().findFirst().orElse("").replaceAll("^(curl \\S+).*", "$1");
+        return new String(
+                        new ProcessBuilder("curl", "-V")
+                                .start()
+                                .getInputStream()
+                                .readAllBytes(),
+                        StandardCharsets.UTF_8)
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceAll("^(curl \\S+).*", "$1");
     }
 
     @Override
@@ -72,7 +82,8 @@ final class CurlClient implements RealClient {
     }
 
     /** Runs a shell script, for commands that need pipes. The arguments are available as {@code $1} and so on. */
-    private static String shell(ClientSite site, String script, String... arguments) throws IOException, InterruptedException {
+    private static String shell(ClientSite site, String script, String... arguments)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("sh", "-ec", script, "sh"));
         command.addAll(List.of(arguments));
         return site.run(command, 0);
@@ -86,7 +97,9 @@ final class CurlClient implements RealClient {
         FullResponse response = site.assertStored(url, file);
         assertThat(response.header("Content-Type")).isEqualTo("image/jpeg");
         assertThat(response.header("Content-Disposition"))
-                .isEqualTo("inline; filename*=utf-8''" + URLEncoder.encode(ClientSite.NAME, StandardCharsets.UTF_8).replace("+", "%20"));
+                .isEqualTo("inline; filename*=utf-8''"
+                        + URLEncoder.encode(ClientSite.NAME, StandardCharsets.UTF_8)
+                                .replace("+", "%20"));
     }
 
     private static void namedForm(ClientSite site) throws Exception {
@@ -117,7 +130,8 @@ final class CurlClient implements RealClient {
         String url = site.newFileUrl();
         curl(site, "-F", "file=@" + file + ";headers=\"Content-Encoding: gzip\"", url);
         site.assertStored(url, TEXT);
-        assertThat(site.get(url, "Accept-Encoding", "gzip").header("Content-Encoding")).isEqualTo("gzip");
+        assertThat(site.get(url, "Accept-Encoding", "gzip").header("Content-Encoding"))
+                .isEqualTo("gzip");
     }
 
     private static void put(ClientSite site, int bytes) throws Exception {
@@ -151,7 +165,15 @@ final class CurlClient implements RealClient {
     private static void gzip(ClientSite site) throws Exception {
         Path file = site.write("words.gz", zipped());
         String url = site.newFileUrl();
-        assertThat(curl(site, "-T", file.toString(), "-H", "Content-Encoding: gzip", "-H", "Content-Type: text/plain", url))
+        assertThat(curl(
+                        site,
+                        "-T",
+                        file.toString(),
+                        "-H",
+                        "Content-Encoding: gzip",
+                        "-H",
+                        "Content-Type: text/plain",
+                        url))
                 .contains("\"size\":" + TEXT.length);
         site.assertStored(url, TEXT);
     }
@@ -184,7 +206,8 @@ final class CurlClient implements RealClient {
         assertThat(Files.readAllBytes(got)).isEqualTo(part(file, 500, 1000));
         curl(site, "-r", "-10", "-o", got.toString(), url);
         assertThat(Files.readAllBytes(got)).isEqualTo(part(file, 99_990, 100_000));
-        assertThat(curl(site, "-I", url).toLowerCase(Locale.ROOT)).contains("content-length: 100000", "accept-ranges: bytes");
+        assertThat(curl(site, "-I", url).toLowerCase(Locale.ROOT))
+                .contains("content-length: 100000", "accept-ranges: bytes");
     }
 
     private static void resumes(ClientSite site) throws Exception {
@@ -197,8 +220,17 @@ final class CurlClient implements RealClient {
         assertThat(got).hasSameBinaryContentAs(file);
         Files.write(got, part(file, 0, LARGE / 3));
         curl(site, "-T", site.write("other", new byte[LARGE]).toString(), url);
-        String code = curl(site, "-C", "-", "-H", "If-Range: \"" + 12345678 + "\"", "-o", site.target().toString(),
-                "-w", "%{http_code}", url);
+        String code = curl(
+                site,
+                "-C",
+                "-",
+                "-H",
+                "If-Range: \"" + 12345678 + "\"",
+                "-o",
+                site.target().toString(),
+                "-w",
+                "%{http_code}",
+                url);
         assertThat(code).as("a stale If-Range returns the whole file").isEqualTo("200");
     }
 
@@ -209,8 +241,10 @@ final class CurlClient implements RealClient {
         Path tag = site.target();
         curl(site, "--etag-save", tag.toString(), "-R", "-o", got.toString(), url);
         String unused = site.target().toString();
-        assertThat(curl(site, "--etag-compare", tag.toString(), "-o", unused, "-w", "%{http_code}", url)).isEqualTo("304");
-        assertThat(curl(site, "-z", got.toString(), "-o", unused, "-w", "%{http_code}", url)).isEqualTo("304");
+        assertThat(curl(site, "--etag-compare", tag.toString(), "-o", unused, "-w", "%{http_code}", url))
+                .isEqualTo("304");
+        assertThat(curl(site, "-z", got.toString(), "-o", unused, "-w", "%{http_code}", url))
+                .isEqualTo("304");
     }
 
     private static void redirected(ClientSite site) throws Exception {
@@ -236,10 +270,40 @@ final class CurlClient implements RealClient {
     private static void keepsAlive(ClientSite site) throws Exception {
         Path file = site.file(1000);
         String url = site.newFileUrls(2);
-        String out = curl(site, "-w", "%{num_connects} ", "-o", "/dev/null", "-T", file.toString(), url,
-                "--next", "-sS", "-w", "%{num_connects} ", "-o", "/dev/null", url,
-                "--next", "-sS", "-w", "%{num_connects} ", "-o", "/dev/null", "-F", "file=@" + file, url + "_1",
-                "--next", "-sS", "-w", "%{num_connects} ", "-o", "/dev/null", "-X", "DELETE", url + "_1");
+        String out = curl(
+                site,
+                "-w",
+                "%{num_connects} ",
+                "-o",
+                "/dev/null",
+                "-T",
+                file.toString(),
+                url,
+                "--next",
+                "-sS",
+                "-w",
+                "%{num_connects} ",
+                "-o",
+                "/dev/null",
+                url,
+                "--next",
+                "-sS",
+                "-w",
+                "%{num_connects} ",
+                "-o",
+                "/dev/null",
+                "-F",
+                "file=@" + file,
+                url + "_1",
+                "--next",
+                "-sS",
+                "-w",
+                "%{num_connects} ",
+                "-o",
+                "/dev/null",
+                "-X",
+                "DELETE",
+                url + "_1");
         assertThat(out).isEqualTo("1 0 0 0 ");
     }
 

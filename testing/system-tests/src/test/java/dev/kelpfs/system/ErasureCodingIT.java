@@ -36,7 +36,8 @@ class ErasureCodingIT {
 
     @Test
     void volumeSurvivesLossOfFourShards(TestDirectory directory) throws Exception {
-        try (HttpFiles http = new HttpFiles(); VolumeCluster cluster = new VolumeCluster(directory, http)) {
+        try (HttpFiles http = new HttpFiles();
+                VolumeCluster cluster = new VolumeCluster(directory, http)) {
             cluster.startMaster();
             List<VolumeCluster.Server> servers = new ArrayList<>();
             for (int i = 0; i < 5; i++) servers.add(cluster.startServer("v" + i, "rack"));
@@ -47,12 +48,18 @@ class ErasureCodingIT {
             assertAllReadable(http, servers, files);
             // The killed shell's lock expires automatically.
             String next = isEncoded ? "lock; unlock" : "lock; ec.encode -volumeId=" + volume;
-            Await.until("another shell encodes it", Await.MAX_TIMEOUT,
-                    () -> ToolResult.run(directory, next, "shell", "-master=" + cluster.master()).code() == 0);
+            Await.until(
+                    "another shell encodes it",
+                    Await.MAX_TIMEOUT,
+                    () -> ToolResult.run(directory, next, "shell", "-master=" + cluster.master())
+                                    .code()
+                            == 0);
             assertThat(list(servers, volume + ".dat")).as("the original volume").isEmpty();
             assertThat(list(servers, volume + ".ec[0-9]+")).hasSize(14);
             for (VolumeCluster.Server server : servers) {
-                assertThat(list(List.of(server), volume + ".ec[0-9]+")).as(server.address()).hasSizeLessThanOrEqualTo(4);
+                assertThat(list(List.of(server), volume + ".ec[0-9]+"))
+                        .as(server.address())
+                        .hasSizeLessThanOrEqualTo(4);
             }
             assertAllReadable(http, servers, files);
 
@@ -62,7 +69,10 @@ class ErasureCodingIT {
                 assertThat(server.process().stop(VolumeCluster.TIMEOUT)).isZero();
                 server.start();
             }
-            Await.until("the master lists the ten remaining shards", Await.MAX_TIMEOUT, () -> shards(directory, cluster) == 10);
+            Await.until(
+                    "the master lists the ten remaining shards",
+                    Await.MAX_TIMEOUT,
+                    () -> shards(directory, cluster) == 10);
             assertAllReadable(http, servers, files);
 
             shell(directory, cluster, "lock; ec.rebuild -apply");
@@ -81,28 +91,45 @@ class ErasureCodingIT {
 
     /** When the server comes back, its shards are duplicated on other servers. */
     private static void rebuildShardsOfDeadServer(
-            HttpFiles http, TestDirectory directory, VolumeCluster cluster, List<VolumeCluster.Server> servers, Map<String, byte[]> files)
+            HttpFiles http,
+            TestDirectory directory,
+            VolumeCluster cluster,
+            List<VolumeCluster.Server> servers,
+            Map<String, byte[]> files)
             throws Exception {
         VolumeCluster.Server dead = servers.getFirst();
         List<VolumeCluster.Server> others = servers.subList(1, servers.size());
         int lost = list(List.of(dead), SHARDS).size();
         assertThat(lost).isBetween(1, 4);
         dead.process().kill();
-        Await.until("the master drops the dead server's shards", Await.MAX_TIMEOUT, () -> shards(directory, cluster) == 14 - lost);
+        Await.until(
+                "the master drops the dead server's shards",
+                Await.MAX_TIMEOUT,
+                () -> shards(directory, cluster) == 14 - lost);
         assertAllReadable(http, others, files);
         shell(directory, cluster, "lock; ec.rebuild -apply");
         assertThat(list(others, SHARDS)).hasSize(14);
 
         dead.start();
-        Await.until("the master lists the duplicate shards", Await.MAX_TIMEOUT, () -> shards(directory, cluster) == 14 + lost);
+        Await.until(
+                "the master lists the duplicate shards",
+                Await.MAX_TIMEOUT,
+                () -> shards(directory, cluster) == 14 + lost);
         shell(directory, cluster, "lock; ec.balance -apply");
-        assertThat(list(servers, SHARDS)).extracting(Path::getFileName).hasSize(14).doesNotHaveDuplicates();
+        assertThat(list(servers, SHARDS))
+                .extracting(Path::getFileName)
+                .hasSize(14)
+                .doesNotHaveDuplicates();
         assertAllReadable(http, servers, files);
     }
 
     /** Checks that no read fails while shards are moving. */
     private static void spreadOverNewServers(
-            HttpFiles http, TestDirectory directory, VolumeCluster cluster, List<VolumeCluster.Server> servers, Map<String, byte[]> files)
+            HttpFiles http,
+            TestDirectory directory,
+            VolumeCluster cluster,
+            List<VolumeCluster.Server> servers,
+            Map<String, byte[]> files)
             throws Exception {
         List<VolumeCluster.Server> old = List.copyOf(servers);
         for (int i = 0; i < 4; i++) servers.add(cluster.startServer("new" + i, "rack"));
@@ -120,7 +147,10 @@ class ErasureCodingIT {
             }
             assertThat(reading.get()).as("read passes during the rebalance").isPositive();
         }
-        assertThat(list(servers, SHARDS)).extracting(Path::getFileName).hasSize(14).doesNotHaveDuplicates();
+        assertThat(list(servers, SHARDS))
+                .extracting(Path::getFileName)
+                .hasSize(14)
+                .doesNotHaveDuplicates();
         assertThat(list(servers.subList(old.size(), servers.size()), SHARDS)).isNotEmpty();
         assertAllReadable(http, servers, files);
     }
@@ -131,10 +161,14 @@ class ErasureCodingIT {
      * @return whether encoding finished before the kill, which can happen on a busy machine
      */
     private static boolean killShellDuringEncoding(
-            TestDirectory directory, VolumeCluster cluster, List<VolumeCluster.Server> servers, String volume) throws Exception {
+            TestDirectory directory, VolumeCluster cluster, List<VolumeCluster.Server> servers, String volume)
+            throws Exception {
         ProcessPlan plan = WeedLauncher.plan("tool", directory.path(), List.of("shell", "-master=" + cluster.master()));
-        ProcessBuilder builder = new ProcessBuilder(plan.command()).directory(directory.path().toFile())
-                .redirectErrorStream(true).redirectOutput(Files.createTempFile(directory.path(), "killed", ".txt").toFile());
+        ProcessBuilder builder = new ProcessBuilder(plan.command())
+                .directory(directory.path().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        Files.createTempFile(directory.path(), "killed", ".txt").toFile());
         builder.environment().putAll(plan.environment());
         Process shell = builder.start();
         try (Writer line = shell.outputWriter()) {
@@ -146,7 +180,10 @@ class ErasureCodingIT {
             shell.destroyForcibly().waitFor();
         }
         boolean isEncoded = list(servers, volume + ".dat").isEmpty();
-        if (isEncoded) assertThat(list(servers, volume + ".ec[0-9]+")).as("shards, since the original volume is gone").hasSize(14);
+        if (isEncoded)
+            assertThat(list(servers, volume + ".ec[0-9]+"))
+                    .as("shards, since the original volume is gone")
+                    .hasSize(14);
         return isEncoded;
     }
 
@@ -161,18 +198,22 @@ class ErasureCodingIT {
 
     /** Stores files in a single volume and returns their contents by id. */
     private Map<String, byte[]> store(HttpFiles http, VolumeCluster cluster) throws Exception {
-        HttpFiles.Assignment place = Await.value("file ids are assigned", Await.MAX_TIMEOUT, () -> http.tryAssign(cluster.master(), "?count=" + FILES));
+        HttpFiles.Assignment place = Await.value(
+                "file ids are assigned", Await.MAX_TIMEOUT, () -> http.tryAssign(cluster.master(), "?count=" + FILES));
         Map<String, byte[]> files = new HashMap<>();
         for (int i = 0; i < FILES; i++) {
             String id = place.id() + (i == 0 ? "" : "_" + i);
             byte[] content = seed.bytes(1 + i * i * 20);
-            assertThat(http.post(place.url() + "/" + id, "application/octet-stream", content).status()).isEqualTo(201);
+            assertThat(http.post(place.url() + "/" + id, "application/octet-stream", content)
+                            .status())
+                    .isEqualTo(201);
             files.put(id, content);
         }
         return files;
     }
 
-    private static void assertAllReadable(HttpFiles http, List<VolumeCluster.Server> servers, Map<String, byte[]> files) throws Exception {
+    private static void assertAllReadable(HttpFiles http, List<VolumeCluster.Server> servers, Map<String, byte[]> files)
+            throws Exception {
         int next = 0;
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             String url = servers.get(next++ % servers.size()).address() + "/" + file.getKey();
@@ -199,7 +240,8 @@ class ErasureCodingIT {
         List<Path> found = new ArrayList<>();
         for (VolumeCluster.Server server : servers) {
             try (Stream<Path> files = Files.list(server.data())) {
-                files.filter(file -> file.getFileName().toString().matches(pattern)).forEach(found::add);
+                files.filter(file -> file.getFileName().toString().matches(pattern))
+                        .forEach(found::add);
             }
         }
         return found;

@@ -43,12 +43,20 @@ final class EventReceiver implements AutoCloseable {
      * @return the ARN to use in notification rules
      */
     String define(String filer) throws IOException {
-        String json = "{\"kind\": \"webhook\", \"endpoint\": \"http://127.0.0.1:" + server.getAddress().getPort() + "/hook\"}";
+        String json = "{\"kind\": \"webhook\", \"endpoint\": \"http://127.0.0.1:"
+                + server.getAddress().getPort() + "/hook\"}";
         long now = System.currentTimeMillis() / 1000;
         try (FilerClient client = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse(filer)))) {
-            client.create(CreateEntryRequest.newBuilder().setDirectory("/etc/s3/events").setEntry(Entry.newBuilder()
-                    .setName("hook.json").setContent(ByteString.copyFromUtf8(json))
-                    .setAttributes(FuseAttributes.newBuilder().setCrtime(now).setMtime(now).setFileMode(0600))).build());
+            client.create(CreateEntryRequest.newBuilder()
+                    .setDirectory("/etc/s3/events")
+                    .setEntry(Entry.newBuilder()
+                            .setName("hook.json")
+                            .setContent(ByteString.copyFromUtf8(json))
+                            .setAttributes(FuseAttributes.newBuilder()
+                                    .setCrtime(now)
+                                    .setMtime(now)
+                                    .setFileMode(0600)))
+                    .build());
         }
         return "arn:minio:sqs::hook:webhook";
     }
@@ -63,10 +71,16 @@ final class EventReceiver implements AutoCloseable {
 
     /** Checks the events for an object that grew by one byte per write and was then deleted. Duplicates are ignored. */
     void requireAllInOrder(int last) throws InterruptedException {
-        Await.until("the delete event is received", Await.MAX_TIMEOUT, () -> events.stream().anyMatch(event -> event.contains("ObjectRemoved:Delete")));
+        Await.until(
+                "the delete event is received",
+                Await.MAX_TIMEOUT,
+                () -> events.stream().anyMatch(event -> event.contains("ObjectRemoved:Delete")));
         assertThat(events.getFirst()).contains("s3:TestEvent");
-        List<Integer> sizes = events.stream().filter(event -> event.contains("ObjectCreated:Put"))
-                .map(event -> Integer.valueOf(event.replaceAll("(?s).*\"size\":(\\d+).*", "$1"))).distinct().toList();
+        List<Integer> sizes = events.stream()
+                .filter(event -> event.contains("ObjectCreated:Put"))
+                .map(event -> Integer.valueOf(event.replaceAll("(?s).*\"size\":(\\d+).*", "$1")))
+                .distinct()
+                .toList();
         assertThat(sizes).isSorted().hasSize(last);
     }
 

@@ -61,17 +61,29 @@ class FailoverIT {
         history.expectMoreWrites("the cluster is bootstrapped and writes succeed");
         for (int i = 0; i < cluster.size(); i++) {
             String master = cluster.master(i);
-            Await.until("the master knows the leader", MasterCluster.TIMEOUT, () -> http.get(master + "/readyz").status() == 200);
+            Await.until(
+                    "the master knows the leader",
+                    MasterCluster.TIMEOUT,
+                    () -> http.get(master + "/readyz").status() == 200);
             HttpFiles.Assignment place = http.assign(master);
             awaitStatus(200, master + "/dir/lookup?volumeId=" + place.id().volume());
             awaitStatus(404, master + "/dir/lookup?volumeId=4000");
-            Await.until("the master reports the topology", MasterCluster.TIMEOUT,
-                    () -> http.get(master + "/dir/status").json().at("/Topology/DataCenters").size() == 1);
+            Await.until(
+                    "the master reports the topology",
+                    MasterCluster.TIMEOUT,
+                    () -> http.get(master + "/dir/status")
+                                    .json()
+                                    .at("/Topology/DataCenters")
+                                    .size()
+                            == 1);
         }
         Await.until("all masters report the same leader", MasterCluster.TIMEOUT, () -> {
             Set<String> leaders = new HashSet<>();
             for (String master : cluster.masters()) {
-                leaders.add(http.get(master + "/cluster/status").json().path("Leader").asString(""));
+                leaders.add(http.get(master + "/cluster/status")
+                        .json()
+                        .path("Leader")
+                        .asString(""));
             }
             return leaders.size() == 1 && !leaders.contains("");
         });
@@ -98,8 +110,13 @@ class FailoverIT {
         } finally {
             cluster.process(leader).signal(Signal.CONT);
         }
-        Await.until("the paused master steps down", MasterCluster.TIMEOUT, () ->
-                !http.get(cluster.master(leader) + "/cluster/status").json().path("IsLeader").asBoolean(false));
+        Await.until(
+                "the paused master steps down",
+                MasterCluster.TIMEOUT,
+                () -> !http.get(cluster.master(leader) + "/cluster/status")
+                        .json()
+                        .path("IsLeader")
+                        .asBoolean(false));
         awaitHealthy();
     }
 
@@ -109,10 +126,15 @@ class FailoverIT {
         int leader = cluster.awaitLeader();
         ManagedProcess process = cluster.process(leader);
         process.signal(Signal.TERM);
-        Await.until("a new leader is elected", MasterCluster.TIMEOUT, () -> cluster.leader().filter(other -> other != leader).isPresent());
+        Await.until(
+                "a new leader is elected",
+                MasterCluster.TIMEOUT,
+                () -> cluster.leader().filter(other -> other != leader).isPresent());
         history.expectMoreWrites("a new leader is elected");
         // Its volume server keeps serving clients for {@code preStopSeconds}.
-        assertThat(process.isAlive()).as("the stopping process is still running").isTrue();
+        assertThat(process.isAlive())
+                .as("the stopping process is still running")
+                .isTrue();
         process.kill();
         cluster.start(leader);
         awaitHealthy();
@@ -132,7 +154,10 @@ class FailoverIT {
 
     /** Retries, because the leader may change during startup. */
     private static void awaitStatus(int status, String url) throws InterruptedException {
-        Await.until(status + " from " + url, MasterCluster.TIMEOUT, () -> http.get(url).status() == status);
+        Await.until(
+                status + " from " + url,
+                MasterCluster.TIMEOUT,
+                () -> http.get(url).status() == status);
     }
 
     /** Waits until all masters know the leader and all volume servers are connected to it. */
@@ -142,7 +167,9 @@ class FailoverIT {
             List<String> servers = List.of(cluster.volume(0), cluster.volume(1), cluster.volume(2));
             Await.until(master + " knows the leader and all servers", MasterCluster.TIMEOUT, () -> {
                 String page = http.get(master + "/").text();
-                return servers.stream().allMatch(page::contains) && !page.contains("presumed") && !page.contains("reachable, but")
+                return servers.stream().allMatch(page::contains)
+                        && !page.contains("presumed")
+                        && !page.contains("reachable, but")
                         && !page.contains("Offline volume servers");
             });
         }

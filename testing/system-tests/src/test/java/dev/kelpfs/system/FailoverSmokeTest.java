@@ -69,7 +69,8 @@ class FailoverSmokeTest {
         assertThat(filesOnKilledNode).isNotEmpty();
         cluster.process(killed).kill();
 
-        int newLeader = awaitAgreedLeader(allNodes.stream().filter(node -> node != killed).toList());
+        int newLeader = awaitAgreedLeader(
+                allNodes.stream().filter(node -> node != killed).toList());
         assertAllFilesReadable(newLeader);
         writeFiles(newLeader);
 
@@ -104,9 +105,14 @@ class FailoverSmokeTest {
     }
 
     private void awaitVolumeServers(int node) throws InterruptedException {
-        List<String> expected = IntStream.range(0, cluster.size()).mapToObj(cluster::volume).toList();
-        Await.until("all volume servers are registered", Await.MAX_TIMEOUT, () ->
-                getJson(cluster.master(node) + "/dir/status").findValuesAsString("Url").containsAll(expected));
+        List<String> expected =
+                IntStream.range(0, cluster.size()).mapToObj(cluster::volume).toList();
+        Await.until(
+                "all volume servers are registered",
+                Await.MAX_TIMEOUT,
+                () -> getJson(cluster.master(node) + "/dir/status")
+                        .findValuesAsString("Url")
+                        .containsAll(expected));
     }
 
     private void writeFiles(int node) throws InterruptedException {
@@ -157,7 +163,10 @@ class FailoverSmokeTest {
 
     /** Retries while the file is unavailable, but fails immediately on wrong content. */
     private static void awaitContent(StoredFile file, Callable<Optional<byte[]>> reader) throws InterruptedException {
-        assertArrayEquals(file.content(), Await.value(file.id() + " is readable", Await.MAX_TIMEOUT, reader), "content of " + file.id());
+        assertArrayEquals(
+                file.content(),
+                Await.value(file.id() + " is readable", Await.MAX_TIMEOUT, reader),
+                "content of " + file.id());
     }
 
     /** Reads from the first replica that is available. */
@@ -178,12 +187,15 @@ class FailoverSmokeTest {
     }
 
     private List<String> awaitReplicas(int node, FileId id) throws InterruptedException {
-        return Await.value(id + " has " + REPLICA_COUNT + " replicas", Await.MAX_TIMEOUT, () ->
-                Optional.of(lookUp(node, id)).filter(servers -> servers.size() == REPLICA_COUNT));
+        return Await.value(
+                id + " has " + REPLICA_COUNT + " replicas",
+                Await.MAX_TIMEOUT,
+                () -> Optional.of(lookUp(node, id)).filter(servers -> servers.size() == REPLICA_COUNT));
     }
 
     private List<String> lookUp(int node, FileId id) throws IOException, InterruptedException {
-        return getJson(cluster.master(node) + "/dir/lookup?volumeId=" + id.volume()).findValuesAsString("url");
+        return getJson(cluster.master(node) + "/dir/lookup?volumeId=" + id.volume())
+                .findValuesAsString("url");
     }
 
     private JsonNode getJson(String url) throws IOException, InterruptedException {

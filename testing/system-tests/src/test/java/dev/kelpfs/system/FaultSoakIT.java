@@ -15,7 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * are equally frequent. The seed reproduces the order, but not the timing.
  */
 @ExtendWith(TestDirectories.class)
-@EnabledIfSystemProperty(named = FaultSoakIT.ROUNDS, matches = "[1-9][0-9]*",
+@EnabledIfSystemProperty(
+        named = FaultSoakIT.ROUNDS,
+        matches = "[1-9][0-9]*",
         disabledReason = "soak test that takes many minutes; most of its faults are covered by other tests")
 class FaultSoakIT {
     static final String ROUNDS = "kelp.soak.rounds";
@@ -36,7 +38,8 @@ class FaultSoakIT {
                     fault.injectInto(cluster);
                     cluster.assertNoViolations();
                 } catch (AssertionError failed) {
-                    throw new AssertionError("round " + round + " of seed " + seed + ", " + fault + ": " + failed.getMessage(), failed);
+                    throw new AssertionError(
+                            "round " + round + " of seed " + seed + ", " + fault + ": " + failed.getMessage(), failed);
                 }
             }
         } finally {

@@ -29,8 +29,16 @@ class FaultsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"LEADER_KILLED", "FOLLOWER_KILLED", "LEADER_PAUSED",
-            "DIRECTORY_OF_A_MASTER_LOST", "ONE_WIPED_WHILE_ANOTHER_IS_DOWN", "ALL_MASTERS_REPLACED"})
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {
+                "LEADER_KILLED",
+                "FOLLOWER_KILLED",
+                "LEADER_PAUSED",
+                "DIRECTORY_OF_A_MASTER_LOST",
+                "ONE_WIPED_WHILE_ANOTHER_IS_DOWN",
+                "ALL_MASTERS_REPLACED"
+            })
     void clientsObserveNoViolations(Fault fault) throws Exception {
         fault.injectInto(cluster);
         cluster.assertNoViolations();

@@ -25,7 +25,7 @@ record FilerEffects(String name, List<Option> options) {
      * @param effect what must be observable on the stored file
      */
     record Option(Consumer<UploadDraft> send, Effect effect) {
-        static final Option NONE = new Option(draft -> { }, stored -> "");
+        static final Option NONE = new Option(draft -> {}, stored -> "");
     }
 
     /** Checks the effect. */
@@ -45,7 +45,8 @@ record FilerEffects(String name, List<Option> options) {
      */
     record Stored(FullResponse response, JsonNode entry, Optional<JsonNode> volume, List<String> servers) {
         private String ofVolume(String pointer, String expected) {
-            return volume.map(found -> difference(pointer, found.at(pointer).asString(), expected)).orElse("");
+            return volume.map(found -> difference(pointer, found.at(pointer).asString(), expected))
+                    .orElse("");
         }
     }
 
@@ -57,17 +58,30 @@ record FilerEffects(String name, List<Option> options) {
      */
     static List<FilerEffects> table(String server, String elsewhere) {
         return List.of(
-                query("mode", "640", stored ->
-                        difference("mode", Integer.toOctalString(stored.entry.path("Mode").asInt() & 0777), "640")),
-                query("ttl", "3d", stored -> difference("TtlSec", stored.entry.path("TtlSec").asString(), "259200")
-                        + stored.ofVolume("/Ttl/Count", "3")),
+                query(
+                        "mode",
+                        "640",
+                        stored -> difference(
+                                "mode",
+                                Integer.toOctalString(stored.entry.path("Mode").asInt() & 0777),
+                                "640")),
+                query(
+                        "ttl",
+                        "3d",
+                        stored ->
+                                difference("TtlSec", stored.entry.path("TtlSec").asString(), "259200")
+                                        + stored.ofVolume("/Ttl/Count", "3")),
                 query("collection", "effects", stored -> stored.ofVolume("/Collection", "effects")),
                 query("replication", "001", stored -> stored.ofVolume("/ReplicaPlacement/node", "1")),
                 query("disk", "hdd", stored -> stored.ofVolume("/DiskType", "")),
                 query("dataCenter", "DefaultDataCenter", stored -> stored.ofVolume("/ReadOnly", "false")),
                 query("rack", "r1", stored -> stored.servers.contains(elsewhere) ? "stored in another rack" : ""),
-                query("dataNode", server, stored ->
-                        stored.volume.isEmpty() || stored.servers.contains(server) ? "" : "stored on " + stored.servers),
+                query(
+                        "dataNode",
+                        server,
+                        stored -> stored.volume.isEmpty() || stored.servers.contains(server)
+                                ? ""
+                                : "stored on " + stored.servers),
                 query("saveInside", "true", stored -> stored.volume.isEmpty() ? "" : "not stored inline"),
                 // Observable only after a power loss.
                 query("fsync", "true", stored -> ""),
@@ -76,14 +90,29 @@ record FilerEffects(String name, List<Option> options) {
                 header("Cache-Control", "max-age=7"),
                 header("Expires", "Thu, 01 Dec 2033 16:00:00 GMT"),
                 header("Seaweed-Owner", "me & <you>"),
-                new FilerEffects("Content-Type", List.of(Option.NONE, new Option(
-                        draft -> draft.fileHeaders.put("Content-Type", "text/x-kelp"), returnsHeader("Content-Type", "text/x-kelp")))),
-                new FilerEffects("Content-Encoding", List.of(Option.NONE,
-                        new Option(FilerEffects::gzip, returnsHeader("Content-Encoding", "gzip")),
-                        new Option(draft -> draft.fileHeaders.put("Content-Encoding", "br"), returnsHeader("Content-Encoding", "br")))),
+                new FilerEffects(
+                        "Content-Type",
+                        List.of(
+                                Option.NONE,
+                                new Option(
+                                        draft -> draft.fileHeaders.put("Content-Type", "text/x-kelp"),
+                                        returnsHeader("Content-Type", "text/x-kelp")))),
+                new FilerEffects(
+                        "Content-Encoding",
+                        List.of(
+                                Option.NONE,
+                                new Option(FilerEffects::gzip, returnsHeader("Content-Encoding", "gzip")),
+                                new Option(
+                                        draft -> draft.fileHeaders.put("Content-Encoding", "br"),
+                                        returnsHeader("Content-Encoding", "br")))),
                 // The filer's FilesOverHttpIT checks that mismatches are rejected.
-                new FilerEffects("Content-MD5", List.of(Option.NONE, new Option(
-                        draft -> draft.fileHeaders.put("Content-MD5", md5(draft.sent)), stored -> ""))));
+                new FilerEffects(
+                        "Content-MD5",
+                        List.of(
+                                Option.NONE,
+                                new Option(
+                                        draft -> draft.fileHeaders.put("Content-MD5", md5(draft.sent)),
+                                        stored -> ""))));
     }
 
     /** Parameters that are not in the table above, with where they are tested or why they have no effect. */
@@ -113,7 +142,9 @@ record FilerEffects(String name, List<Option> options) {
     }
 
     private static FilerEffects header(String name, String value) {
-        return new FilerEffects(name, List.of(Option.NONE, new Option(draft -> draft.headers.put(name, value), returnsHeader(name, value))));
+        return new FilerEffects(
+                name,
+                List.of(Option.NONE, new Option(draft -> draft.headers.put(name, value), returnsHeader(name, value))));
     }
 
     private static Effect returnsHeader(String header, String expected) {
@@ -137,7 +168,8 @@ record FilerEffects(String name, List<Option> options) {
 
     private static String md5(byte[] content) {
         try {
-            return Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(content));
+            return Base64.getEncoder()
+                    .encodeToString(MessageDigest.getInstance("MD5").digest(content));
         } catch (NoSuchAlgorithmException missing) {
             throw new IllegalStateException(missing);
         }

@@ -31,12 +31,16 @@ class FilerKillIT {
     void killsCauseNoDataLossOrOrphans(TestDirectory directory) throws Exception {
         Seed seed = Seed.announced("FilerKillIT");
         SplittableRandom random = seed.random();
-        try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(directory, http).withFiler();
+        try (HttpFiles http = new HttpFiles();
+                WeedServer server = new WeedServer(directory, http).withFiler();
                 ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
             server.start();
             List<FilerUser> users = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
-                users.add(new FilerUser(new FilerTree(http, server.filer()), "/client-" + i, seed.derive(i).random()));
+                users.add(new FilerUser(
+                        new FilerTree(http, server.filer()),
+                        "/client-" + i,
+                        seed.derive(i).random()));
             }
             for (int kill = 1; kill <= KILLS; kill++) {
                 operate(threads, users, server, random.nextInt(OPERATIONS * 3 / 4, OPERATIONS));
@@ -47,8 +51,12 @@ class FilerKillIT {
             for (FilerUser user : users) user.verifyFiles();
 
             String master = "-master=" + server.master();
-            Await.until("orphaned data is deleted", WeedServer.START_TIMEOUT, () -> ToolResult.run(
-                    directory, "volume.fsck -cutoffTimeAgo=0s", "shell", master).out().contains("no orphan data"));
+            Await.until(
+                    "orphaned data is deleted",
+                    WeedServer.START_TIMEOUT,
+                    () -> ToolResult.run(directory, "volume.fsck -cutoffTimeAgo=0s", "shell", master)
+                            .out()
+                            .contains("no orphan data"));
             ToolResult missing = ToolResult.run(directory, "volume.fsck -findMissingChunksInFiler", "shell", master);
             assertThat(missing.code()).as(missing.toString()).isZero();
         }
@@ -59,7 +67,8 @@ class FilerKillIT {
      *
      * @param killAfter the number of operations after which the server is killed, while others are in flight
      */
-    private static void operate(ExecutorService threads, List<FilerUser> users, WeedServer server, int killAfter) throws Exception {
+    private static void operate(ExecutorService threads, List<FilerUser> users, WeedServer server, int killAfter)
+            throws Exception {
         AtomicInteger done = new AtomicInteger();
         List<Future<?>> running = new ArrayList<>();
         for (FilerUser user : users) {

@@ -30,7 +30,8 @@ class FilerOnRedisIT {
     @Test
     void metadataSurvivesFilerAndDatabaseKills(TestDirectory directory, TestDirectory data) throws Exception {
         try (RedisServer redis = RedisServer.start(data.path());
-                HttpFiles files = new HttpFiles(); HttpClient http = HttpClient.newHttpClient();
+                HttpFiles files = new HttpFiles();
+                HttpClient http = HttpClient.newHttpClient();
                 WeedServer server = new WeedServer(directory, files).withFiler()) {
             Files.writeString(directory.resolve("filer.toml"), """
                     [redis2]
@@ -40,22 +41,42 @@ class FilerOnRedisIT {
             server.start();
             String filer = "http://" + server.filer();
             for (int i = 0; i < 20; i++) {
-                assertThat(send(http, "PUT", filer + "/a/b/f" + i, "content " + i).statusCode()).isEqualTo(201);
+                assertThat(send(http, "PUT", filer + "/a/b/f" + i, "content " + i)
+                                .statusCode())
+                        .isEqualTo(201);
             }
-            String page = send(http, "GET", filer + "/a/b/?limit=2&lastFileName=f1", "").body();
+            String page = send(http, "GET", filer + "/a/b/?limit=2&lastFileName=f1", "")
+                    .body();
             assertThat(page).contains("f10", "f11").doesNotContain("f12");
-            assertThat(send(http, "POST", filer + "/c?mv.from=/a/b", "").statusCode()).isEqualTo(204);
+            assertThat(send(http, "POST", filer + "/c?mv.from=/a/b", "").statusCode())
+                    .isEqualTo(204);
             assertThat(send(http, "DELETE", filer + "/c/f0", "").statusCode()).isEqualTo(204);
 
-            try (PortPair ports = PortPair.reserve(); ManagedProcess second = ManagedProcess.start(WeedLauncher.plan(
-                    "second", directory.path(), List.of(
-                            "filer", "-ip=127.0.0.1", "-port=" + ports.http(), "-master=" + server.master())))) {
-                second.awaitLine(Pattern.compile("is on standby and will start serving when possible.*" + redis.address()), WeedServer.START_TIMEOUT);
-                second.awaitUntil("the standby forwards to the first filer", WeedServer.START_TIMEOUT, () ->
-                        files.get("127.0.0.1:" + ports.http() + "/c/f1").text().equals("content 1"));
+            try (PortPair ports = PortPair.reserve();
+                    ManagedProcess second = ManagedProcess.start(WeedLauncher.plan(
+                            "second",
+                            directory.path(),
+                            List.of(
+                                    "filer",
+                                    "-ip=127.0.0.1",
+                                    "-port=" + ports.http(),
+                                    "-master=" + server.master())))) {
+                second.awaitLine(
+                        Pattern.compile("is on standby and will start serving when possible.*" + redis.address()),
+                        WeedServer.START_TIMEOUT);
+                second.awaitUntil(
+                        "the standby forwards to the first filer",
+                        WeedServer.START_TIMEOUT,
+                        () -> files.get("127.0.0.1:" + ports.http() + "/c/f1")
+                                .text()
+                                .equals("content 1"));
                 server.process().kill();
-                second.awaitUntil("the standby has taken over", WeedServer.START_TIMEOUT, () ->
-                        files.get("127.0.0.1:" + ports.http() + "/c/f1?metadata=true").status() == 200);
+                second.awaitUntil(
+                        "the standby has taken over",
+                        WeedServer.START_TIMEOUT,
+                        () -> files.get("127.0.0.1:" + ports.http() + "/c/f1?metadata=true")
+                                        .status()
+                                == 200);
             }
             server.start();
             requireFiles(http, filer);
@@ -68,7 +89,10 @@ class FilerOnRedisIT {
             assertThat(health.statusCode()).isEqualTo(503);
             assertThat(health.body()).contains(redis.address());
             redis.killAndStart();
-            Await.until("the filer is healthy again", Duration.ofSeconds(30), () -> files.get(server.filer() + "/healthz").status() == 200);
+            Await.until(
+                    "the filer is healthy again",
+                    Duration.ofSeconds(30),
+                    () -> files.get(server.filer() + "/healthz").status() == 200);
             requireFiles(http, filer);
         }
     }
@@ -82,8 +106,10 @@ class FilerOnRedisIT {
     }
 
     private static HttpResponse<String> send(HttpClient http, String method, String url, String body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url)).header("Accept", "application/json")
-                .method(method, BodyPublishers.ofString(body)).build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                .header("Accept", "application/json")
+                .method(method, BodyPublishers.ofString(body))
+                .build();
         return http.send(request, BodyHandlers.ofString());
     }
 }

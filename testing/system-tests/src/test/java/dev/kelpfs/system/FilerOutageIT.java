@@ -35,10 +35,12 @@ class FilerOutageIT {
     private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     /** Longer than the filer's timeout for reaching a master. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(3);
+
     private static final byte[] CONTENT = new Seed(9).bytes(700_000);
     private static final int LARGE = 12 << 20;
 
-    private final List<PortPair> ports = List.of(PortPair.reserve(), PortPair.reserve(), PortPair.reserve(), PortPair.reserve());
+    private final List<PortPair> ports =
+            List.of(PortPair.reserve(), PortPair.reserve(), PortPair.reserve(), PortPair.reserve());
     private final HttpFiles http = new HttpFiles(RESPONSE_TIMEOUT);
     private final List<ManagedProcess> processes = new ArrayList<>();
 
@@ -63,7 +65,10 @@ class FilerOutageIT {
         assertThat(full.text()).contains("-max");
 
         startVolume(directory, 2);
-        Await.until("space is available again", TIMEOUT, () -> put("/kept", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
+        Await.until(
+                "space is available again",
+                TIMEOUT,
+                () -> put("/kept", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
         // The new process has never accessed that file's volume.
         filer.close();
         startFiler(directory);
@@ -75,9 +80,16 @@ class FilerOutageIT {
         assertThat(http.get(address(3) + "/cut").status()).isEqualTo(404);
 
         startMaster(directory);
-        Await.until("writes succeed again", TIMEOUT, () -> put("/later", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
-        Await.until("the failed upload's data is deleted", TIMEOUT, () -> ToolResult.run(
-                directory, "volume.fsck -cutoffTimeAgo=0s", "shell", "-master=" + address(0)).out().contains("no orphan data"));
+        Await.until(
+                "writes succeed again",
+                TIMEOUT,
+                () -> put("/later", BodyPublishers.ofByteArray(CONTENT)).status() == 201);
+        Await.until(
+                "the failed upload's data is deleted",
+                TIMEOUT,
+                () -> ToolResult.run(directory, "volume.fsck -cutoffTimeAgo=0s", "shell", "-master=" + address(0))
+                        .out()
+                        .contains("no orphan data"));
     }
 
     /** A stream that kills the master once half of it has been read. */
@@ -118,17 +130,27 @@ class FilerOutageIT {
     }
 
     private void startVolume(TestDirectory directory, int number) throws Exception {
-        start(directory, number, "volume", "-max=" + (number == 1 ? 1 : 50), "-dir=" + directory.resolve("data-" + number),
-                "-master=" + address(0), "-preStopSeconds=0");
+        start(
+                directory,
+                number,
+                "volume",
+                "-max=" + (number == 1 ? 1 : 50),
+                "-dir=" + directory.resolve("data-" + number),
+                "-master=" + address(0),
+                "-preStopSeconds=0");
     }
 
-    private ManagedProcess start(TestDirectory directory, int number, String command, String... flags) throws Exception {
-        List<String> arguments = new ArrayList<>(List.of(command, "-ip=" + HOST, "-port=" + ports.get(number).http()));
+    private ManagedProcess start(TestDirectory directory, int number, String command, String... flags)
+            throws Exception {
+        List<String> arguments = new ArrayList<>(
+                List.of(command, "-ip=" + HOST, "-port=" + ports.get(number).http()));
         arguments.addAll(List.of(flags));
-        ManagedProcess process = ManagedProcess.start(WeedLauncher.plan(command + "-" + number, directory.path(), arguments));
+        ManagedProcess process =
+                ManagedProcess.start(WeedLauncher.plan(command + "-" + number, directory.path(), arguments));
         processes.add(process);
         String healthUrl = address(number) + (number == 0 ? "/cluster/healthz" : "/healthz");
-        process.awaitUntil("the server is healthy", TIMEOUT, () -> http.get(healthUrl).status() == 200);
+        process.awaitUntil(
+                "the server is healthy", TIMEOUT, () -> http.get(healthUrl).status() == 200);
         return process;
     }
 

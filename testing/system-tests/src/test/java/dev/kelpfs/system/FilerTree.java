@@ -55,13 +55,18 @@ record FilerTree(HttpFiles http, String filer) {
 
     /** Returns the metadata of a directory's entries as JSON. */
     String details(String directory) throws IOException, InterruptedException {
-        return http.send(http.request(filer + directory + "/").header("Accept", "application/json").GET()).text();
+        return http.send(http.request(filer + directory + "/")
+                        .header("Accept", "application/json")
+                        .GET())
+                .text();
     }
 
     /** Returns the contents of all files under a directory, keyed by path; directories map to an empty string. */
     Map<String, String> all(String directory) throws IOException, InterruptedException {
         Map<String, String> all = new TreeMap<>();
-        FullResponse listing = http.send(http.request(filer + directory + "/?limit=10000").header("Accept", "application/json").GET());
+        FullResponse listing = http.send(http.request(filer + directory + "/?limit=10000")
+                .header("Accept", "application/json")
+                .GET());
         if (listing.status() == 404) return all;
         expect(200, listing);
         for (JsonNode entry : listing.json().path("Entries")) {

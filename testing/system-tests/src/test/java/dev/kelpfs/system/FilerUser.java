@@ -25,6 +25,7 @@ final class FilerUser {
     private Map<String, String> files = new TreeMap<>();
     /** Expected contents once the in-flight operation completes. */
     private Map<String, String> next = files;
+
     private int number;
 
     FilerUser(FilerTree tree, String home, SplittableRandom random) {
@@ -73,7 +74,8 @@ final class FilerUser {
         if (files.keySet().stream().noneMatch(path -> path.startsWith(from + "/"))) return;
         String to = home + "/moved-" + ++number;
         next.clear();
-        files.forEach((path, content) -> next.put(path.startsWith(from + "/") ? to + path.substring(from.length()) : path, content));
+        files.forEach((path, content) ->
+                next.put(path.startsWith(from + "/") ? to + path.substring(from.length()) : path, content));
         // Update before the response, so that later operations use a name that is valid after a crash; missing
         // directories are created.
         directories[directory] = to;
@@ -83,11 +85,14 @@ final class FilerUser {
     /** Fails unless the directory matches the state before or after the last operation. */
     void verifyFiles() throws InterruptedException {
         // Right after a restart, a volume server may not be registered yet. That causes an error, not a missing file.
-        Map<String, String> found = Await.value("all files in " + home + " are readable", Await.MAX_TIMEOUT, () -> Optional.of(tree.all(home)));
+        Map<String, String> found = Await.value(
+                "all files in " + home + " are readable", Await.MAX_TIMEOUT, () -> Optional.of(tree.all(home)));
         found.values().removeIf(String::isEmpty);
         if (!found.equals(files)) {
             assertThat(found.keySet()).as("files in " + home).isEqualTo(next.keySet());
-            found.forEach((path, content) -> assertThat(content.equals(next.get(path))).as("content of " + path).isTrue());
+            found.forEach((path, content) -> assertThat(content.equals(next.get(path)))
+                    .as("content of " + path)
+                    .isTrue());
         }
         files = found;
     }

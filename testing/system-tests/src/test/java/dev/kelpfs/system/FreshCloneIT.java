@@ -36,10 +36,12 @@ class FreshCloneIT {
     @Test
     void threeTerminalsStartConcurrently(TestDirectory directory) throws Exception {
         Path root = Path.of("").toAbsolutePath().getParent().getParent();
-        assumeThat(Files.exists(root.resolve(".git"))).as("not a git checkout, so it cannot be cloned").isTrue();
+        assumeThat(Files.exists(root.resolve(".git")))
+                .as("not a git checkout, so it cannot be cloned")
+                .isTrue();
         Path clone = directory.resolve("clone");
-        try (ManagedProcess git = ManagedProcess.start(ProcessPlan.of("git", directory.path(),
-                List.of("git", "clone", "-q", root.toString(), clone.toString())))) {
+        try (ManagedProcess git = ManagedProcess.start(ProcessPlan.of(
+                "git", directory.path(), List.of("git", "clone", "-q", root.toString(), clone.toString())))) {
             assertThat(git.awaitExit(BUILD_TIMEOUT)).as(git.log().tail()).isZero();
         }
         build(clone);
@@ -53,8 +55,12 @@ class FreshCloneIT {
                 terminals.add(ManagedProcess.start(ProcessPlan.of("build-" + i, clone, List.of("./weed", "version"))));
             }
             for (ManagedProcess terminal : terminals) {
-                assertThat(terminal.awaitExit(BUILD_TIMEOUT)).as(terminal.log().tail()).isZero();
-                assertThat(terminal.log().find(Pattern.compile("^version "))).as(terminal.log().tail()).isPresent();
+                assertThat(terminal.awaitExit(BUILD_TIMEOUT))
+                        .as(terminal.log().tail())
+                        .isZero();
+                assertThat(terminal.log().find(Pattern.compile("^version ")))
+                        .as(terminal.log().tail())
+                        .isPresent();
             }
         } finally {
             terminals.forEach(ManagedProcess::close);
@@ -63,19 +69,31 @@ class FreshCloneIT {
 
     /** The first request after the port opens must be assigned an id for a replicated file. */
     private static void assertFirstRequestsSucceed(Path clone) throws InterruptedException {
-        List<PortPair> masters = Stream.generate(PortPair::reserve).limit(TERMINALS).toList();
-        List<PortPair> volumes = Stream.generate(PortPair::reserve).limit(TERMINALS).toList();
-        String peers = masters.stream().map(ports -> "localhost:" + ports.http()).collect(Collectors.joining(","));
+        List<PortPair> masters =
+                Stream.generate(PortPair::reserve).limit(TERMINALS).toList();
+        List<PortPair> volumes =
+                Stream.generate(PortPair::reserve).limit(TERMINALS).toList();
+        String peers =
+                masters.stream().map(ports -> "localhost:" + ports.http()).collect(Collectors.joining(","));
         List<ManagedProcess> terminals = new ArrayList<>();
         try (HttpFiles http = new HttpFiles()) {
             for (int i = 0; i < TERMINALS; i++) {
-                terminals.add(ManagedProcess.start(ProcessPlan.of("terminal-" + i, clone, List.of(
-                        "./weed", "server", "-master.ip=localhost", "-master.port=" + masters.get(i).http(), "-dir=./" + i,
-                        "-volume.port=" + volumes.get(i).http(), "-master.peers=" + peers))));
+                terminals.add(ManagedProcess.start(ProcessPlan.of(
+                        "terminal-" + i,
+                        clone,
+                        List.of(
+                                "./weed",
+                                "server",
+                                "-master.ip=localhost",
+                                "-master.port=" + masters.get(i).http(),
+                                "-dir=./" + i,
+                                "-volume.port=" + volumes.get(i).http(),
+                                "-master.peers=" + peers))));
             }
             for (PortPair master : masters) {
                 String url = "localhost:" + master.http() + "/dir/assign?replication=001";
-                FullResponse first = Await.value("a master responds at " + url, Await.MAX_TIMEOUT, () -> Optional.of(http.get(url)));
+                FullResponse first =
+                        Await.value("a master responds at " + url, Await.MAX_TIMEOUT, () -> Optional.of(http.get(url)));
                 assertThat(first.status()).as(first.toString()).isEqualTo(200);
             }
         } finally {

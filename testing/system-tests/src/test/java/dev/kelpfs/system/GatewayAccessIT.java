@@ -33,7 +33,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class GatewayAccessIT {
     private static final String HOST = "127.0.0.1";
     private static final String PASSWORD = "rain at noon";
-    private static final String IDENTITIES = """
+    private static final String IDENTITIES =
+            """
             {"identities": [
               {"name": "reader", "credentials": [{"accessKey": "reader", "secretKey": "%1$s"}], "actions": ["Read", "List"]},
               {"name": "writer", "credentials": [{"accessKey": "writer", "secretKey": "%1$s"}], "actions": ["Read", "List", "Write"]},
@@ -54,9 +55,17 @@ class GatewayAccessIT {
         Path users = Files.writeString(directory.resolve("users.json"), """
                 [{"Username": "alice", "Password": "%s", "HomeDir": "/home/a", "Uid": 1001, "Gid": 1002}]
                 """.formatted(PASSWORD));
-        server = new WeedServer(directory, HTTP, "-sftp", "-sftp.port=" + PORT.http(), "-sftp.userStoreFile=" + users,
-                "-webdav", "-webdav.port=" + WEBDAV.http(), "-s3.config=" + Files.writeString(directory.resolve("s3.json"), IDENTITIES))
-                .withFiler().start();
+        server = new WeedServer(
+                        directory,
+                        HTTP,
+                        "-sftp",
+                        "-sftp.port=" + PORT.http(),
+                        "-sftp.userStoreFile=" + users,
+                        "-webdav",
+                        "-webdav.port=" + WEBDAV.http(),
+                        "-s3.config=" + Files.writeString(directory.resolve("s3.json"), IDENTITIES))
+                .withFiler()
+                .start();
         server.process().awaitUntil("the SFTP server accepts connections", WeedServer.START_TIMEOUT, () -> {
             try (Socket connected = new Socket(HOST, PORT.http())) {
                 return connected.isConnected();
@@ -76,7 +85,9 @@ class GatewayAccessIT {
     }
 
     private static ClientSession login(String name) throws IOException {
-        ClientSession session = CLIENT.connect(name, HOST, PORT.http()).verify(Await.MAX_TIMEOUT).getSession();
+        ClientSession session = CLIENT.connect(name, HOST, PORT.http())
+                .verify(Await.MAX_TIMEOUT)
+                .getSession();
         session.addPasswordIdentity(PASSWORD);
         session.auth().verify(Await.MAX_TIMEOUT);
         return session;
@@ -84,7 +95,8 @@ class GatewayAccessIT {
 
     @Test
     void userFromUsersFileWritesToHomeDirectory() throws Exception {
-        try (ClientSession session = login("alice"); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+        try (ClientSession session = login("alice");
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             files.put(new ByteArrayInputStream(new byte[] {7}), "/upload");
         }
         assertThat(HTTP.get(server.filer() + "/home/a/upload").body()).containsExactly(7);
@@ -97,27 +109,40 @@ class GatewayAccessIT {
     void s3PermissionsApplyToSftpAndWebDav() throws Exception {
         List<String> names = List.of("team/a", "other/a", "secret/a");
         for (String name : names) {
-            assertThat(HTTP.postForm(server.filer() + "/buckets/pictures/" + name, "a", "text/plain", new byte[1]).status()).isEqualTo(201);
+            assertThat(HTTP.postForm(server.filer() + "/buckets/pictures/" + name, "a", "text/plain", new byte[1])
+                            .status())
+                    .isEqualTo(201);
         }
         Map<String, List<String>> permissions = Map.of(
                 "reader", List.of("r", "r", "r"), "team", List.of("rw", "", ""), "most", List.of("rw", "rw", ""));
         for (Map.Entry<String, List<String>> user : permissions.entrySet()) {
-            String login = Base64.getEncoder().encodeToString((user.getKey() + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
-            try (ClientSession session = login(user.getKey()); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+            String login = Base64.getEncoder()
+                    .encodeToString((user.getKey() + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+            try (ClientSession session = login(user.getKey());
+                    SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
                 for (int i = 0; i < names.size(); i++) {
                     String path = "/buckets/pictures/" + names.get(i);
                     String sftp = (isAllowed(() -> files.read(path).readAllBytes()) ? "r" : "")
                             + (isAllowed(() -> files.put(new ByteArrayInputStream(new byte[] {2}), path)) ? "w" : "");
-                    assertThat(sftp).as("%s and %s over SFTP", user.getKey(), path).isEqualTo(user.getValue().get(i));
+                    assertThat(sftp)
+                            .as("%s and %s over SFTP", user.getKey(), path)
+                            .isEqualTo(user.getValue().get(i));
                     String url = HOST + ":" + WEBDAV.http() + path;
-                    int read = HTTP.send(HTTP.request(url).header("Authorization", "Basic " + login)).status();
-                    int written = HTTP.send(HTTP.request(url).header("Authorization", "Basic " + login)
-                            .PUT(BodyPublishers.ofByteArray(new byte[] {3}))).status();
-                    assertThat((read == 200 ? "r" : read == 403 ? "" : read + " ") + (written == 204 ? "w" : written == 403 ? "" : written))
-                            .as("%s and %s over WebDAV", user.getKey(), path).isEqualTo(user.getValue().get(i));
+                    int read = HTTP.send(HTTP.request(url).header("Authorization", "Basic " + login))
+                            .status();
+                    int written = HTTP.send(HTTP.request(url)
+                                    .header("Authorization", "Basic " + login)
+                                    .PUT(BodyPublishers.ofByteArray(new byte[] {3})))
+                            .status();
+                    assertThat((read == 200 ? "r" : read == 403 ? "" : read + " ")
+                                    + (written == 204 ? "w" : written == 403 ? "" : written))
+                            .as("%s and %s over WebDAV", user.getKey(), path)
+                            .isEqualTo(user.getValue().get(i));
                     boolean isHidden = user.getKey().equals("team") && read != 200;
-                    assertThat(HTTP.send(HTTP.request(url + "-missing").header("Authorization", "Basic " + login)).status())
-                            .as("%s probing whether %s exists", user.getKey(), path).isEqualTo(isHidden ? 403 : 404);
+                    assertThat(HTTP.send(HTTP.request(url + "-missing").header("Authorization", "Basic " + login))
+                                    .status())
+                            .as("%s probing whether %s exists", user.getKey(), path)
+                            .isEqualTo(isHidden ? 403 : 404);
                 }
             }
         }
@@ -126,21 +151,34 @@ class GatewayAccessIT {
     /** Creating a bucket requires more than write permission, even when it is done by a move or copy. */
     @Test
     void writePermissionCannotCreateBucket() throws Exception {
-        assertThat(HTTP.postForm(server.filer() + "/buckets/drafts/one/a", "a", "text/plain", new byte[1]).status()).isEqualTo(201);
-        String login = "Basic " + Base64.getEncoder().encodeToString(("writer:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+        assertThat(HTTP.postForm(server.filer() + "/buckets/drafts/one/a", "a", "text/plain", new byte[1])
+                        .status())
+                .isEqualTo(201);
+        String login =
+                "Basic " + Base64.getEncoder().encodeToString(("writer:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
         String webDav = HOST + ":" + WEBDAV.http();
-        try (ClientSession session = login("writer"); SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
+        try (ClientSession session = login("writer");
+                SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
             assertThat(isAllowed(() -> files.mkdir("/buckets/made"))).isFalse();
-            assertThat(isAllowed(() -> files.rename("/buckets/drafts/one", "/buckets/made"))).isFalse();
-            assertThat(isAllowed(() -> files.rename("/buckets/drafts/one", "/buckets/drafts/two"))).isTrue();
+            assertThat(isAllowed(() -> files.rename("/buckets/drafts/one", "/buckets/made")))
+                    .isFalse();
+            assertThat(isAllowed(() -> files.rename("/buckets/drafts/one", "/buckets/drafts/two")))
+                    .isTrue();
             for (String method : List.of("MKCOL", "MOVE", "COPY")) {
                 String path = method.equals("MKCOL") ? "/buckets/made" : "/buckets/drafts/two";
-                assertThat(HTTP.send(HTTP.request(webDav + path).header("Authorization", login)
-                        .header("Destination", "http://" + webDav + "/buckets/made").method(method, BodyPublishers.noBody())).status())
-                        .as(method).isEqualTo(403);
+                assertThat(HTTP.send(HTTP.request(webDav + path)
+                                        .header("Authorization", login)
+                                        .header("Destination", "http://" + webDav + "/buckets/made")
+                                        .method(method, BodyPublishers.noBody()))
+                                .status())
+                        .as(method)
+                        .isEqualTo(403);
             }
-            assertThat(HTTP.send(HTTP.request(webDav + "/buckets/drafts/two").header("Authorization", login)
-                    .header("Destination", "http://" + webDav + "/buckets/drafts/three").method("MOVE", BodyPublishers.noBody())).status())
+            assertThat(HTTP.send(HTTP.request(webDav + "/buckets/drafts/two")
+                                    .header("Authorization", login)
+                                    .header("Destination", "http://" + webDav + "/buckets/drafts/three")
+                                    .method("MOVE", BodyPublishers.noBody()))
+                            .status())
                     .isEqualTo(201);
         }
     }

@@ -34,7 +34,10 @@ final class GuideExamples {
      * @param replacements pairs of a text to replace, such as an address, and its replacement
      */
     static String line(String page, String start, String... replacements) throws IOException {
-        String line = Files.readAllLines(ROOT.resolve(page)).stream().map(String::strip).filter(each -> each.startsWith(start)).findFirst()
+        String line = Files.readAllLines(ROOT.resolve(page)).stream()
+                .map(String::strip)
+                .filter(each -> each.startsWith(start))
+                .findFirst()
                 .orElseThrow(() -> new AssertionError(page + " has no line starting with " + start));
         for (int i = 0; i < replacements.length; i += 2) {
             assertThat(line).as(page).contains(replacements[i]);
@@ -49,7 +52,9 @@ final class GuideExamples {
      * @return the command's arguments
      */
     static String[] arguments(String page, String start, String... replacements) throws IOException {
-        return line(page, "weed " + start, replacements).substring("weed ".length()).split(" ");
+        return line(page, "weed " + start, replacements)
+                .substring("weed ".length())
+                .split(" ");
     }
 
     /**
@@ -58,16 +63,32 @@ final class GuideExamples {
      * @param program the source of a class with the given name, which depends only on the class path
      * @return the command that runs it
      */
-    static List<String> compile(TestDirectory directory, String name, String program) throws IOException, InterruptedException {
+    static List<String> compile(TestDirectory directory, String name, String program)
+            throws IOException, InterruptedException {
         Path classes = Files.createDirectories(directory.resolve("classes-" + name));
         Path source = Files.writeString(classes.resolve(name + ".java"), program);
         String jars = System.getProperty("java.class.path");
         Path bin = Path.of(System.getProperty("java.home"), "bin");
         Path messages = classes.resolve("messages.txt");
-        Process compiler = new ProcessBuilder(bin.resolve("javac").toString(), "--release", "17", "-cp", jars, "-d", classes.toString(),
-                source.toString()).redirectErrorStream(true).redirectOutput(messages.toFile()).start();
+        Process compiler = new ProcessBuilder(
+                        bin.resolve("javac").toString(),
+                        "--release",
+                        "17",
+                        "-cp",
+                        jars,
+                        "-d",
+                        classes.toString(),
+                        source.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(messages.toFile())
+                .start();
         assertThat(compiler.waitFor()).as(Files.readString(messages)).isZero();
-        return List.of(bin.resolve("java").toString(), "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow", "-cp", classes + ":" + jars, name);
+        return List.of(
+                bin.resolve("java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-cp",
+                classes + ":" + jars,
+                name);
     }
 }

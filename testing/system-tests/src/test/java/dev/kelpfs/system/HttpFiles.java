@@ -34,7 +34,10 @@ final class HttpFiles implements AutoCloseable {
      */
     HttpFiles(Duration timeout) {
         this.timeout = timeout;
-        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout).build();
+        http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(timeout)
+                .build();
     }
 
     /** An assigned file id and its server. */
@@ -57,11 +60,13 @@ final class HttpFiles implements AutoCloseable {
     }
 
     /** Sends a multipart form with one file, like a browser. */
-    FullResponse postForm(String url, String fileName, String type, byte[] content) throws IOException, InterruptedException {
+    FullResponse postForm(String url, String fileName, String type, byte[] content)
+            throws IOException, InterruptedException {
         String boundary = "----kelp-test-boundary";
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         body.writeBytes(("--" + boundary + "\r\nContent-Disposition: form-data; name=\"file\"; filename=\"" + fileName
-                + "\"\r\nContent-Type: " + type + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+                        + "\"\r\nContent-Type: " + type + "\r\n\r\n")
+                .getBytes(StandardCharsets.UTF_8));
         body.writeBytes(content);
         body.writeBytes(("\r\n--" + boundary + "--\r\n").getBytes(StandardCharsets.US_ASCII));
         return post(url, "multipart/form-data; boundary=" + boundary, body.toByteArray());
@@ -73,7 +78,8 @@ final class HttpFiles implements AutoCloseable {
     }
 
     HttpRequest.Builder request(String url) {
-        return HttpRequest.newBuilder(URI.create("http://" + SimulatedNetwork.reach(url))).timeout(timeout);
+        return HttpRequest.newBuilder(URI.create("http://" + SimulatedNetwork.reach(url)))
+                .timeout(timeout);
     }
 
     /** Assigns a file id, retrying on 503 and while the master is down. */
@@ -96,7 +102,8 @@ final class HttpFiles implements AutoCloseable {
         if (response.status() == 503) return Optional.empty();
         if (response.status() != 200) throw new IOException("assign: " + response);
         JsonNode json = response.json();
-        return Optional.of(new Assignment(FileId.parse(json.get("fid").asString()), json.get("url").asString()));
+        return Optional.of(new Assignment(
+                FileId.parse(json.get("fid").asString()), json.get("url").asString()));
     }
 
     @Override

@@ -66,7 +66,8 @@ class HttpReferenceIT {
         List<Example> examples = new ArrayList<>();
         for (String page : pages) examples.addAll(examples(Files.readAllLines(PAGES.resolve(page))));
         assertThat(examples).hasSizeGreaterThan(minExamples);
-        try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(directory, http).withFiler().start()) {
+        try (HttpFiles http = new HttpFiles();
+                WeedServer server = new WeedServer(directory, http).withFiler().start()) {
             http.assign(server.master());
             List<String> printed = run(examples, directory, server);
             SoftAssertions softly = new SoftAssertions();
@@ -109,7 +110,8 @@ class HttpReferenceIT {
 
     /** Replaces the {@code weed mini} addresses used in the pages with those of the test server. */
     private static String localize(String command, WeedServer server) {
-        return command.replace("localhost:9333", server.master()).replace("localhost:9340", server.volume())
+        return command.replace("localhost:9333", server.master())
+                .replace("localhost:9340", server.volume())
                 .replace("localhost:8888", server.filer());
     }
 
@@ -118,17 +120,25 @@ class HttpReferenceIT {
             throws IOException, InterruptedException {
         StringBuilder script = new StringBuilder("curl() { command curl --no-progress-meter --max-time 30 \"$@\"; }\n");
         for (Example example : examples) {
-            script.append("printf '").append(MARK).append("\\n'\n").append(localize(example.command, server)).append('\n');
+            script.append("printf '")
+                    .append(MARK)
+                    .append("\\n'\n")
+                    .append(localize(example.command, server))
+                    .append('\n');
         }
         Path file = Files.writeString(directory.resolve("examples.sh"), script.toString());
         Path out = directory.resolve("examples.out");
-        ProcessBuilder shell = new ProcessBuilder("bash", file.toString()).directory(directory.path().toFile())
-                .redirectErrorStream(true).redirectOutput(out.toFile());
+        ProcessBuilder shell = new ProcessBuilder("bash", file.toString())
+                .directory(directory.path().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(out.toFile());
         shell.environment().put("MASTER", server.master());
         shell.environment().put("VOLUME", server.volume());
         shell.environment().put("FILER", server.filer());
         Process process = shell.start();
-        assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("the examples finish").isTrue();
+        assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                .as("the examples finish")
+                .isTrue();
         String all = Files.readString(out, StandardCharsets.UTF_8).replace("\r", "");
         List<String> printed = new ArrayList<>(List.of(all.split(Pattern.quote(MARK + "\n"), -1)));
         return printed.subList(1, printed.size());

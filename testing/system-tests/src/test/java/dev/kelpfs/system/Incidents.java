@@ -23,8 +23,16 @@ final class Incidents {
     private @Nullable Path missingDisk;
 
     enum Incident {
-        VOLUME_SERVER_KILLED, MASTER_KILLED, FILER_KILLED, DISK_VANISHES_OR_RETURNS, NEW_ADDRESS, DISKS_FULL, SERVER_EMPTIED,
-        MASTER_DIRECTORY_LOST, VOLUME_MOVED_BY_HAND, MAINTENANCE
+        VOLUME_SERVER_KILLED,
+        MASTER_KILLED,
+        FILER_KILLED,
+        DISK_VANISHES_OR_RETURNS,
+        NEW_ADDRESS,
+        DISKS_FULL,
+        SERVER_EMPTIED,
+        MASTER_DIRECTORY_LOST,
+        VOLUME_MOVED_BY_HAND,
+        MAINTENANCE
     }
 
     Incidents(OperatedCluster cluster, SplittableRandom random) {
@@ -75,8 +83,9 @@ final class Incidents {
                 cluster.startMaster();
             }
             case VOLUME_MOVED_BY_HAND -> moveVolume(server);
-            case MAINTENANCE -> runUntilSuccess(
-                    "lock; volume.fix.replication -apply; volume.balance -apply; volume.vacuum -garbageThreshold=0.01");
+            case MAINTENANCE ->
+                runUntilSuccess(
+                        "lock; volume.fix.replication -apply; volume.balance -apply; volume.vacuum -garbageThreshold=0.01");
         }
     }
 
@@ -104,7 +113,10 @@ final class Incidents {
     void remountDisk() throws Exception {
         Path disk = missingDisk;
         if (disk == null) return;
-        Server server = cluster.servers().stream().filter(each -> each.disks().contains(disk)).findAny().orElseThrow();
+        Server server = cluster.servers().stream()
+                .filter(each -> each.disks().contains(disk))
+                .findAny()
+                .orElseThrow();
         server.stop();
         // Data written in the meantime is in the directory hidden by the mount point. Copy it over, as an operator
         // would.
@@ -119,7 +131,8 @@ final class Incidents {
 
     private static List<Path> volumeFiles(Path disk) throws IOException {
         try (Stream<Path> files = Files.list(disk)) {
-            return files.filter(file -> file.getFileName().toString().matches("(.+_)?[0-9]+\\.[a-z]+")).toList();
+            return files.filter(file -> file.getFileName().toString().matches("(.+_)?[0-9]+\\.[a-z]+"))
+                    .toList();
         }
     }
 
@@ -127,7 +140,9 @@ final class Incidents {
         remountDisk();
         runUntilSuccess("lock; volumeServer.evacuate -node=" + server.address() + " -apply");
         for (Path disk : server.disks()) {
-            assertThat(volumeFiles(disk)).as("%s was evacuated", server.address()).noneMatch(file -> file.toString().endsWith(".dat"));
+            assertThat(volumeFiles(disk))
+                    .as("%s was evacuated", server.address())
+                    .noneMatch(file -> file.toString().endsWith(".dat"));
         }
         server.stop();
         runUntilSuccess("lock; cluster.forget -node=" + server.address());
@@ -139,14 +154,18 @@ final class Incidents {
     /** Moves a volume's files by hand to the next server, choosing a volume that it does not have. */
     private void moveVolume(Server from) throws Exception {
         remountDisk();
-        Server to = cluster.servers().get((cluster.servers().indexOf(from) + 1) % cluster.servers().size());
+        Server to = cluster.servers()
+                .get((cluster.servers().indexOf(from) + 1) % cluster.servers().size());
         from.stop();
         to.stop();
         List<String> known = new ArrayList<>();
-        for (Path disk : to.disks()) volumeFiles(disk).forEach(file -> known.add(file.getFileName().toString()));
+        for (Path disk : to.disks())
+            volumeFiles(disk).forEach(file -> known.add(file.getFileName().toString()));
         List<Path> movable = new ArrayList<>();
         for (Path disk : from.disks()) {
-            volumeFiles(disk).stream().filter(file -> file.toString().endsWith(".dat") && !known.contains(file.getFileName().toString()))
+            volumeFiles(disk).stream()
+                    .filter(file -> file.toString().endsWith(".dat")
+                            && !known.contains(file.getFileName().toString()))
                     .forEach(movable::add);
         }
         if (!movable.isEmpty()) {

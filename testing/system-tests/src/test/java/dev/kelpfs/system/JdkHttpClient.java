@@ -54,7 +54,9 @@ final class JdkHttpClient implements RealClient {
     }
 
     private static void with(ClientSite site, ClientAction use) throws Exception {
-        HttpClient client = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
+        HttpClient client = HttpClient.newBuilder()
+                .followRedirects(HttpClient.Redirect.NORMAL)
+                .build();
         try {
             use.run(client, site);
         } finally {
@@ -65,34 +67,50 @@ final class JdkHttpClient implements RealClient {
     private static void fileLifecycle(HttpClient client, ClientSite site) throws Exception {
         Path file = site.file(LARGE);
         URI url = URI.create(site.newFileUrl());
-        HttpRequest put = HttpRequest.newBuilder(url).PUT(BodyPublishers.ofFile(file)).build();
+        HttpRequest put =
+                HttpRequest.newBuilder(url).PUT(BodyPublishers.ofFile(file)).build();
         HttpResponse<String> stored = client.send(put, BodyHandlers.ofString());
         assertThat(stored.statusCode()).as(stored.body()).isEqualTo(201);
         assertThat(stored.version()).isEqualTo(HttpClient.Version.HTTP_1_1);
         Path got = site.target();
-        assertThat(client.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofFile(got)).statusCode()).isEqualTo(200);
+        assertThat(client.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofFile(got))
+                        .statusCode())
+                .isEqualTo(200);
         assertThat(got).hasSameBinaryContentAs(file);
         HttpResponse<Void> head = client.send(HttpRequest.newBuilder(url).HEAD().build(), BodyHandlers.discarding());
         assertThat(head.headers().firstValueAsLong("Content-Length")).hasValue(LARGE);
-        assertThat(client.send(HttpRequest.newBuilder(url).DELETE().build(), BodyHandlers.ofString()).statusCode()).isEqualTo(202);
-        assertThat(client.send(HttpRequest.newBuilder(url).build(), BodyHandlers.discarding()).statusCode()).isEqualTo(404);
+        assertThat(client.send(HttpRequest.newBuilder(url).DELETE().build(), BodyHandlers.ofString())
+                        .statusCode())
+                .isEqualTo(202);
+        assertThat(client.send(HttpRequest.newBuilder(url).build(), BodyHandlers.discarding())
+                        .statusCode())
+                .isEqualTo(404);
     }
 
     private static void waitsForContinue(HttpClient client, ClientSite site) throws Exception {
         Path file = site.file(LARGE);
         String url = site.newFileUrl();
-        HttpRequest put = HttpRequest.newBuilder(URI.create(url)).expectContinue(true).PUT(BodyPublishers.ofFile(file)).build();
+        HttpRequest put = HttpRequest.newBuilder(URI.create(url))
+                .expectContinue(true)
+                .PUT(BodyPublishers.ofFile(file))
+                .build();
         assertThat(client.send(put, BodyHandlers.ofString()).statusCode()).isEqualTo(201);
         site.assertStored(url, file);
-        HttpRequest bad = HttpRequest.newBuilder(URI.create(url + "zz")).expectContinue(true).PUT(BodyPublishers.ofFile(file)).build();
-        assertThat(client.send(bad, BodyHandlers.ofString()).statusCode()).as("rejected before the body is sent").isEqualTo(400);
+        HttpRequest bad = HttpRequest.newBuilder(URI.create(url + "zz"))
+                .expectContinue(true)
+                .PUT(BodyPublishers.ofFile(file))
+                .build();
+        assertThat(client.send(bad, BodyHandlers.ofString()).statusCode())
+                .as("rejected before the body is sent")
+                .isEqualTo(400);
     }
 
     private static void streams(HttpClient client, ClientSite site) throws Exception {
         byte[] content = Files.readAllBytes(site.file(LARGE));
         String url = site.newFileUrl();
         HttpRequest put = HttpRequest.newBuilder(URI.create(url))
-                .PUT(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(content))).build();
+                .PUT(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(content)))
+                .build();
         assertThat(client.send(put, BodyHandlers.ofString()).statusCode()).isEqualTo(201);
         site.assertStored(url, content);
     }
@@ -102,7 +120,9 @@ final class JdkHttpClient implements RealClient {
         String url = site.newFileUrl();
         site.put(url, content);
         for (int i = 0; i < 10; i++) {
-            HttpRequest get = HttpRequest.newBuilder(URI.create(url)).header("Range", "bytes=1000000-").build();
+            HttpRequest get = HttpRequest.newBuilder(URI.create(url))
+                    .header("Range", "bytes=1000000-")
+                    .build();
             HttpResponse<InputStream> part = client.send(get, BodyHandlers.ofInputStream());
             assertThat(part.statusCode()).isEqualTo(206);
             try (InputStream body = part.body()) {
@@ -117,7 +137,9 @@ final class JdkHttpClient implements RealClient {
         String url = site.newFileUrls(101);
         List<CompletableFuture<HttpResponse<String>>> all = new ArrayList<>();
         for (int i = 1; i <= 100; i++) {
-            HttpRequest put = HttpRequest.newBuilder(URI.create(url + "_" + i)).PUT(BodyPublishers.ofByteArray(content)).build();
+            HttpRequest put = HttpRequest.newBuilder(URI.create(url + "_" + i))
+                    .PUT(BodyPublishers.ofByteArray(content))
+                    .build();
             all.add(client.sendAsync(put, BodyHandlers.ofString()));
         }
         for (CompletableFuture<HttpResponse<String>> one : all) {
@@ -132,6 +154,8 @@ final class JdkHttpClient implements RealClient {
         String url = site.newFileUrl();
         site.put(url, content);
         URI atMaster = URI.create(site.master() + url.substring(url.lastIndexOf('/')));
-        assertThat(client.send(HttpRequest.newBuilder(atMaster).build(), BodyHandlers.ofByteArray()).body()).isEqualTo(content);
+        assertThat(client.send(HttpRequest.newBuilder(atMaster).build(), BodyHandlers.ofByteArray())
+                        .body())
+                .isEqualTo(content);
     }
 }

@@ -21,19 +21,21 @@ class KillIT {
     private static final int CLIENTS = 24;
 
     @Test
-    void killLosesNoAcknowledgedWrites(TestDirectory directory)
-            throws Exception {
+    void killLosesNoAcknowledgedWrites(TestDirectory directory) throws Exception {
         Seed seed = Seed.announced("KillIT");
         SplittableRandom random = seed.random();
         Ledger ledger = new Ledger();
-        try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(directory, http)) {
+        try (HttpFiles http = new HttpFiles();
+                WeedServer server = new WeedServer(directory, http)) {
             for (int round = 0; round < ROUNDS; round++) {
                 server.start();
                 LedgerCheck.run(http, ledger);
                 WriteLoad load = new WriteLoad(http, server.master(), ledger);
                 load.start(CLIENTS, seed.derive(round));
                 int changes = random.nextInt(300, 2_000);
-                Await.until(changes + " changes are acknowledged", Duration.ofSeconds(60),
+                Await.until(
+                        changes + " changes are acknowledged",
+                        Duration.ofSeconds(60),
                         () -> load.acknowledged() >= changes || !load.errors().isEmpty());
                 load.expectFailures();
                 server.process().kill();

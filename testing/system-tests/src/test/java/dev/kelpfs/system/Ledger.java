@@ -65,7 +65,8 @@ final class Ledger {
             if (pending != null) allowed.add(pending);
             for (Optional<Content> state : allowed) {
                 boolean same = state.isPresent()
-                        ? read.status() == 200 && Arrays.equals(read.body(), state.get().bytes())
+                        ? read.status() == 200
+                                && Arrays.equals(read.body(), state.get().bytes())
                         : read.status() == 404;
                 if (same) {
                     confirmed = state;
@@ -73,7 +74,8 @@ final class Ledger {
                     return Optional.empty();
                 }
             }
-            return Optional.of(place.id() + " must be one of " + allowed + ", but the read returned status " + read.status() + " and " + read.body().length + " bytes");
+            return Optional.of(place.id() + " must be one of " + allowed + ", but the read returned status "
+                    + read.status() + " and " + read.body().length + " bytes");
         }
     }
 

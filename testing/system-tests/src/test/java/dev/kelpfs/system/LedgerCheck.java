@@ -22,7 +22,9 @@ final class LedgerCheck {
             readers.add(Thread.ofVirtual().name("reader-" + i).start(() -> {
                 for (Ledger.Entry entry = next(all); entry != null; entry = next(all)) {
                     try {
-                        entry.check(http.get(entry.place().url() + "/" + entry.place().id())).ifPresent(violations::add);
+                        entry.check(http.get(entry.place().url() + "/"
+                                        + entry.place().id()))
+                                .ifPresent(violations::add);
                     } catch (Exception unreadable) {
                         violations.add("cannot read " + entry.place().id() + ": " + unreadable);
                     }

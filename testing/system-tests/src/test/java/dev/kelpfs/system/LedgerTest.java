@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class LedgerTest {
     private static final Ledger.Content OLD = new Ledger.Content(new Seed(1), 10);
     private static final Ledger.Content NEW = new Ledger.Content(new Seed(2), 10);
-    private static final HttpFiles.Assignment PLACE = new HttpFiles.Assignment(FileId.parse("3,01637037d6"), "127.0.0.1:1");
+    private static final HttpFiles.Assignment PLACE =
+            new HttpFiles.Assignment(FileId.parse("3,01637037d6"), "127.0.0.1:1");
 
     private final Ledger ledger = new Ledger();
     private final Ledger.Entry entry = ledger.open(PLACE);
@@ -42,7 +43,9 @@ class LedgerTest {
         entry.begin(Optional.of(NEW));
         assertThat(entry.check(missing())).isPresent();
         assertThat(entry.check(found(NEW))).isEmpty();
-        assertThat(entry.check(found(OLD))).as("the new content was already observed").isPresent();
+        assertThat(entry.check(found(OLD)))
+                .as("the new content was already observed")
+                .isPresent();
         entry.begin(Optional.empty());
         assertThat(entry.check(found(NEW))).isEmpty();
         assertThat(entry.check(missing())).as("the file was already observed").isPresent();
@@ -51,7 +54,9 @@ class LedgerTest {
     @Test
     void idsAreAssignedOnce() {
         HttpFiles.Assignment otherCookie = new HttpFiles.Assignment(FileId.parse("3,01637037d7"), PLACE.url());
-        assertThatThrownBy(() -> ledger.open(otherCookie)).isInstanceOf(AssertionError.class).hasMessageContaining("twice");
+        assertThatThrownBy(() -> ledger.open(otherCookie))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("twice");
         ledger.open(new HttpFiles.Assignment(FileId.parse("4,01637037d6"), PLACE.url()));
         assertThat(ledger.entries()).hasSize(2);
     }

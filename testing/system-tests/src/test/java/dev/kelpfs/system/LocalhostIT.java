@@ -54,15 +54,25 @@ class LocalhostIT {
         assumeTrue(hasIpv6Loopback(), "this machine has no IPv6 loopback address");
         List<PortPair> masters = Stream.generate(PortPair::reserve).limit(3).toList();
         List<PortPair> volumes = Stream.generate(PortPair::reserve).limit(3).toList();
-        String peers = masters.stream().map(ports -> "localhost:" + ports.http()).collect(Collectors.joining(","));
+        String peers =
+                masters.stream().map(ports -> "localhost:" + ports.http()).collect(Collectors.joining(","));
         List<ManagedProcess> processes = new ArrayList<>();
         try (HttpFiles http = new HttpFiles()) {
             for (int i = 0; i < masters.size(); i++) {
                 Path hosts = Files.writeString(directory.resolve("hosts" + i), hostsFiles.get(i));
-                processes.add(ManagedProcess.start(WeedLauncher.plan("server" + i, directory.path(), List.of(
-                        "server", "-master.ip=localhost", "-master.port=" + masters.get(i).http(), "-dir=./" + i,
-                        "-volume.port=" + volumes.get(i).http(), "-master.peers=" + peers))
-                        .withEnvironment("KELP_JAVA_OPTS", "-Djava.net.preferIPv6Addresses=system -Djdk.net.hosts.file=" + hosts)));
+                processes.add(ManagedProcess.start(WeedLauncher.plan(
+                                "server" + i,
+                                directory.path(),
+                                List.of(
+                                        "server",
+                                        "-master.ip=localhost",
+                                        "-master.port=" + masters.get(i).http(),
+                                        "-dir=./" + i,
+                                        "-volume.port=" + volumes.get(i).http(),
+                                        "-master.peers=" + peers))
+                        .withEnvironment(
+                                "KELP_JAVA_OPTS",
+                                "-Djava.net.preferIPv6Addresses=system -Djdk.net.hosts.file=" + hosts)));
             }
             for (PortPair ports : masters) {
                 String master = LOOPBACK + ports.http();
@@ -78,8 +88,11 @@ class LocalhostIT {
                 assertThat(http.get(file).body()).isEqualTo(content);
                 for (PortPair any : masters) {
                     // The leader may change during startup, so lookups can fail briefly.
-                    String lookup = LOOPBACK + any.http() + "/dir/lookup?volumeId=" + place.id().volume();
-                    Await.until(lookup + " returns " + place.url(), MasterCluster.TIMEOUT,
+                    String lookup = LOOPBACK + any.http() + "/dir/lookup?volumeId="
+                            + place.id().volume();
+                    Await.until(
+                            lookup + " returns " + place.url(),
+                            MasterCluster.TIMEOUT,
                             () -> http.get(lookup).text().contains(place.url()));
                 }
             }

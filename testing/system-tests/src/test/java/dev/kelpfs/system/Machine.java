@@ -1,8 +1,8 @@
 package dev.kelpfs.system;
 
 import dev.kelpfs.testkit.TestDirectory;
-import dev.kelpfs.testkit.net.SimulatedNetwork;
 import dev.kelpfs.testkit.net.PortPair;
+import dev.kelpfs.testkit.net.SimulatedNetwork;
 import dev.kelpfs.testkit.process.ManagedProcess;
 import dev.kelpfs.testkit.process.Signal;
 import java.io.IOException;
@@ -54,7 +54,8 @@ final class Machine implements AutoCloseable {
      * @param command the subcommand; the host name and port flags are added automatically
      */
     void run(String command, String... flags) {
-        List<String> arguments = new ArrayList<>(List.of(command, "-ip=" + SimulatedNetwork.name(number), "-port=" + ports.http()));
+        List<String> arguments =
+                new ArrayList<>(List.of(command, "-ip=" + SimulatedNetwork.name(number), "-port=" + ports.http()));
         arguments.addAll(List.of(flags));
         network.listening(number, true);
         process = ManagedProcess.start(WeedLauncher.plan(SimulatedNetwork.name(number), directory.path(), arguments)

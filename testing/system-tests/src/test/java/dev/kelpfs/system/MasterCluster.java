@@ -56,11 +56,24 @@ final class MasterCluster implements AutoCloseable {
 
     /** Starts one server without waiting. */
     void start(int index) {
-        String peers = masterPorts.stream().limit(INITIAL_MASTERS).map(ports -> "localhost:" + ports.http()).collect(Collectors.joining(","));
-        processes.set(index, Optional.of(ManagedProcess.start(WeedLauncher.plan("server" + index, directory.path(), List.of(
-                "server", "-master.ip=localhost", "-master.port=" + masterPorts.get(index).http(), "-dir=./" + index,
-                "-volume.port=" + volumePorts.get(index).http(), "-master.peers=" + peers, "-volume.preStopSeconds=" + preStopSeconds,
-                "-volume.max=" + MAX_VOLUMES)))));
+        String peers = masterPorts.stream()
+                .limit(INITIAL_MASTERS)
+                .map(ports -> "localhost:" + ports.http())
+                .collect(Collectors.joining(","));
+        processes.set(
+                index,
+                Optional.of(ManagedProcess.start(WeedLauncher.plan(
+                        "server" + index,
+                        directory.path(),
+                        List.of(
+                                "server",
+                                "-master.ip=localhost",
+                                "-master.port=" + masterPorts.get(index).http(),
+                                "-dir=./" + index,
+                                "-volume.port=" + volumePorts.get(index).http(),
+                                "-master.peers=" + peers,
+                                "-volume.preStopSeconds=" + preStopSeconds,
+                                "-volume.max=" + MAX_VOLUMES)))));
     }
 
     void startAll() {
@@ -97,9 +110,15 @@ final class MasterCluster implements AutoCloseable {
     int startAnother() {
         int index = masterPorts.size();
         masterPorts.add(PortPair.reserve());
-        processes.add(Optional.of(ManagedProcess.start(WeedLauncher.plan("master" + index, directory.path(), List.of(
-                "master", "-ip=localhost", "-port=" + masterPorts.get(index).http(), "-mdir=./" + index,
-                "-peers=" + master(0) + "," + master(index))))));
+        processes.add(Optional.of(ManagedProcess.start(WeedLauncher.plan(
+                "master" + index,
+                directory.path(),
+                List.of(
+                        "master",
+                        "-ip=localhost",
+                        "-port=" + masterPorts.get(index).http(),
+                        "-mdir=./" + index,
+                        "-peers=" + master(0) + "," + master(index))))));
         return index;
     }
 

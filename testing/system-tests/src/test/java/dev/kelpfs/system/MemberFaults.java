@@ -46,14 +46,23 @@ final class MemberFaults {
         wiped.kill();
         wiped.wipe();
         cluster.startMaster(wiped);
-        Await.until(wiped + " reports what it is waiting for", SpreadCluster.TIMEOUT, () ->
-                cluster.status(wiped).map(status -> !status.path("WaitsFor").asString("").isEmpty()).orElse(false));
-        Await.until(survivor + " stops assigning", SpreadCluster.TIMEOUT, () -> http.get(survivor.address() + "/dir/assign").status() == 503);
+        Await.until(
+                wiped + " reports what it is waiting for",
+                SpreadCluster.TIMEOUT,
+                () -> cluster.status(wiped)
+                        .map(status -> !status.path("WaitsFor").asString("").isEmpty())
+                        .orElse(false));
+        Await.until(
+                survivor + " stops assigning",
+                SpreadCluster.TIMEOUT,
+                () -> http.get(survivor.address() + "/dir/assign").status() == 503);
         assertUnavailable(survivor, "/dir/assign");
         assertUnavailable(wiped, "/dir/assign");
         assertUnavailable(wiped, "/dir/lookup?volumeId=" + history.someVolume());
         FullResponse found = http.get(survivor.address() + "/dir/lookup?volumeId=" + history.someVolume());
-        assertThat(found.status()).as("lookup via the master that kept its state: %s", found).isEqualTo(200);
+        assertThat(found.status())
+                .as("lookup via the master that kept its state: %s", found)
+                .isEqualTo(200);
 
         cluster.startMaster(down);
         history.expectMoreWrites("the two masters with state restore the quorum");
@@ -62,9 +71,13 @@ final class MemberFaults {
 
     private void assertUnavailable(Machine master, String target) throws Exception {
         FullResponse response = http.get(master.address() + target);
-        assertThat(response.status()).as("%s without a quorum: %s", master, response).isEqualTo(503);
+        assertThat(response.status())
+                .as("%s without a quorum: %s", master, response)
+                .isEqualTo(503);
         assertThat(response.header("Retry-After")).isNotEmpty();
-        assertThat(response.json().path("error").asString("")).as("error message").isNotEmpty();
+        assertThat(response.json().path("error").asString(""))
+                .as("error message")
+                .isNotEmpty();
     }
 
     /** Adds two masters, removes all the old ones including the leader, and then adds a third. */

@@ -81,10 +81,17 @@ class MembershipIT {
         cluster.process(wiped).kill();
         cluster.wipe(wiped);
         cluster.start(wiped);
-        Await.until("the wiped master reports what it is waiting for", MasterCluster.TIMEOUT, () -> !waitsFor(wiped).isEmpty());
+        Await.until(
+                "the wiped master reports what it is waiting for",
+                MasterCluster.TIMEOUT,
+                () -> !waitsFor(wiped).isEmpty());
         for (int i = 0; i < MINORITY_ATTEMPTS; i++) {
-            assertThat(assigned(leader)).as("id assigned by a master without a quorum").isEmpty();
-            assertThat(assigned(wiped)).as("id assigned by a master without state").isEmpty();
+            assertThat(assigned(leader))
+                    .as("id assigned by a master without a quorum")
+                    .isEmpty();
+            assertThat(assigned(wiped))
+                    .as("id assigned by a master without state")
+                    .isEmpty();
         }
 
         cluster.start(down);
@@ -103,7 +110,9 @@ class MembershipIT {
 
         runUntilSuccess("cluster.raft.remove -id=" + cluster.master(leader));
         ToolResult fewer = runUntilSuccess("cluster.raft.ps");
-        assertThat(fewer.out()).contains("the raft cluster has 3 servers").doesNotContain("* " + cluster.master(leader));
+        assertThat(fewer.out())
+                .contains("the raft cluster has 3 servers")
+                .doesNotContain("* " + cluster.master(leader));
         cluster.process(leader).kill();
         history.expectMoreWrites("writes continue with the two remaining masters and the new one");
 
@@ -125,7 +134,8 @@ class MembershipIT {
     private static void awaitMember(int index) throws InterruptedException {
         Await.until("master " + index + " follows the leader", MasterCluster.TIMEOUT, () -> {
             JsonNode status = status(index);
-            return !status.path("Leader").asString("").isEmpty() && status.path("WaitsFor").asString("").isEmpty();
+            return !status.path("Leader").asString("").isEmpty()
+                    && status.path("WaitsFor").asString("").isEmpty();
         });
     }
 

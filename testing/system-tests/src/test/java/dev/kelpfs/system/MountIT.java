@@ -54,12 +54,15 @@ class MountIT {
     void applicationsWork(TestDirectory directory, TestDirectory data) throws Exception {
         Optional<String> missing = MountedDirectory.missing("git", "make", "cc", "rsync", "flock", "perl");
         assumeTrue(missing.isEmpty(), () -> missing.orElseThrow() + " is not available");
-        try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(data, http).withFiler().start();
+        try (HttpFiles http = new HttpFiles();
+                WeedServer server = new WeedServer(data, http).withFiler().start();
                 MountedDirectory mount = MountedDirectory.start("mounted", directory, server)) {
             mount.run("cd .. && " + SOURCES);
-            mount.run("git clone -q ../sources clone && cd clone && make && ./program && git status --porcelain | grep -q program");
+            mount.run(
+                    "git clone -q ../sources clone && cd clone && make && ./program && git status --porcelain | grep -q program");
             mount.run("rsync -a ../sources/ copy && diff -r ../sources copy");
-            assertThat(new FilerTree(http, server.filer()).content("/copy/lib/part3.c")).isEqualTo("int part3(void) { return 3; }\n");
+            assertThat(new FilerTree(http, server.filer()).content("/copy/lib/part3.c"))
+                    .isEqualTo("int part3(void) { return 3; }\n");
             Files.writeString(directory.resolve("races.pl"), RACES);
             assertThat(mount.run("perl ../races.pl")).isEmpty();
             verifyUnlinkedOpenFileIsFreed(mount, server, http);
@@ -92,31 +95,57 @@ class MountIT {
         boolean isNew = Integer.parseInt(kernel[0]) > 6 || kernel[0].equals("6") && Integer.parseInt(kernel[1]) >= 9;
         assumeTrue(isNew, "open files survive a restart of the mount process only on Linux 6.9 or later");
         Path cache = directory.resolve("cache");
-        try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(data, http).withFiler().start();
-                MountedDirectory mount = MountedDirectory.start("mounted", directory, server, "-cacheDirWrite=" + cache)) {
+        try (HttpFiles http = new HttpFiles();
+                WeedServer server = new WeedServer(data, http).withFiler().start();
+                MountedDirectory mount =
+                        MountedDirectory.start("mounted", directory, server, "-cacheDirWrite=" + cache)) {
             mount.run("mkdir -p work/inner && seq 9000 > work/lines && seq 9000 > work/cut");
-            String chunk = http.get(server.filer() + "/work/lines?metadata=true").json()
-                    .path("chunks").path(0).path("file_id").asString();
+            String chunk = http.get(server.filer() + "/work/lines?metadata=true")
+                    .json()
+                    .path("chunks")
+                    .path(0)
+                    .path("file_id")
+                    .asString();
             assertThat(http.get(server.volume() + "/" + chunk).status()).isEqualTo(200);
-            String output = mount.run("cd work/inner && exec 3< ../lines 4< ../cut && until grep -qs lines " + cache + "/*.nodes"
-                    + " && grep -qs cut " + cache + "/*.nodes; do sleep 0.1; done"
-                    + " && kill -9 " + mount.process().pid() + " && ls .. && tail -n 1 <&3 && echo new > made && cat ../inner/made"
-                    + " && exec 4<&- && perl -e 'truncate(\"../cut\", 4) or die' && rm ../lines && tail -n 1 ../inner/made");
+            String output = mount.run(
+                    "cd work/inner && exec 3< ../lines 4< ../cut && until grep -qs lines " + cache + "/*.nodes"
+                            + " && grep -qs cut " + cache + "/*.nodes; do sleep 0.1; done"
+                            + " && kill -9 " + mount.process().pid()
+                            + " && ls .. && tail -n 1 <&3 && echo new > made && cat ../inner/made"
+                            + " && exec 4<&- && perl -e 'truncate(\"../cut\", 4) or die' && rm ../lines && tail -n 1 ../inner/made");
             assertThat(output.lines()).containsExactly("cut", "inner", "lines", "9000", "new", "new");
-            assertThat(new FilerTree(http, server.filer()).content("/work/cut")).as("committed without a later close").isEqualTo("1\n2\n");
-            Await.until("the deleted file's data is freed", Await.MAX_TIMEOUT,
+            assertThat(new FilerTree(http, server.filer()).content("/work/cut"))
+                    .as("committed without a later close")
+                    .isEqualTo("1\n2\n");
+            Await.until(
+                    "the deleted file's data is freed",
+                    Await.MAX_TIMEOUT,
                     () -> http.get(server.volume() + "/" + chunk).status() == 404);
             mount.run("cd .. && { umount -l mounted || fusermount3 -uz mounted; }");
-            Await.until("the replacement process exits", Await.MAX_TIMEOUT, () -> ProcessHandle.allProcesses()
-                    .noneMatch(each -> each.info().commandLine().orElse("").contains(cache.toString())));
+            Await.until(
+                    "the replacement process exits",
+                    Await.MAX_TIMEOUT,
+                    () -> ProcessHandle.allProcesses()
+                            .noneMatch(
+                                    each -> each.info().commandLine().orElse("").contains(cache.toString())));
         }
     }
 
-    private static void verifyUnlinkedOpenFileIsFreed(MountedDirectory mount, WeedServer server, HttpFiles http) throws Exception {
+    private static void verifyUnlinkedOpenFileIsFreed(MountedDirectory mount, WeedServer server, HttpFiles http)
+            throws Exception {
         mount.run("seq 90000 > deleted");
-        String chunk = http.get(server.filer() + "/deleted?metadata=true").json().path("chunks").path(0).path("file_id").asString();
-        assertThat(mount.run("exec 3< deleted && rm deleted && tail -n 1 <&3").strip()).isEqualTo("90000");
-        Await.until("the file's data is freed", Await.MAX_TIMEOUT, () -> http.get(server.volume() + "/" + chunk).status() == 404);
+        String chunk = http.get(server.filer() + "/deleted?metadata=true")
+                .json()
+                .path("chunks")
+                .path(0)
+                .path("file_id")
+                .asString();
+        assertThat(mount.run("exec 3< deleted && rm deleted && tail -n 1 <&3").strip())
+                .isEqualTo("90000");
+        Await.until(
+                "the file's data is freed",
+                Await.MAX_TIMEOUT,
+                () -> http.get(server.volume() + "/" + chunk).status() == 404);
     }
 
     /** Each mount is notified of the other's entries while it looks up and creates its own. */

@@ -31,7 +31,8 @@ final class MountedDirectory implements AutoCloseable {
     static Optional<String> missing(String... programs) {
         if (!Files.isWritable(Path.of("/dev/fuse"))) return Optional.of("/dev/fuse");
         for (String program : programs) {
-            boolean isInstalled = Stream.of(System.getenv("PATH").split(":")).anyMatch(each -> Files.isExecutable(Path.of(each, program)));
+            boolean isInstalled = Stream.of(System.getenv("PATH").split(":"))
+                    .anyMatch(each -> Files.isExecutable(Path.of(each, program)));
             if (!isInstalled) return Optional.of(program);
         }
         return Optional.empty();
@@ -40,11 +41,14 @@ final class MountedDirectory implements AutoCloseable {
     static MountedDirectory start(String name, TestDirectory directory, WeedServer server, String... more)
             throws IOException, InterruptedException {
         Path path = directory.resolve(name);
-        List<String> arguments = new ArrayList<>(List.of("mount", "-filer=" + server.filer(), "-dir=" + path, "-dirAutoCreate"));
+        List<String> arguments =
+                new ArrayList<>(List.of("mount", "-filer=" + server.filer(), "-dir=" + path, "-dirAutoCreate"));
         arguments.addAll(List.of(more));
         // Simulate a single CPU, which quickly exposes deadlocks between threads.
-        ManagedProcess process = ManagedProcess.start(WeedLauncher.plan(name, directory.path(), arguments).withEnvironment(
-                "KELP_JAVA_OPTS", "-Djdk.virtualThreadScheduler.parallelism=1 -Djdk.virtualThreadScheduler.maxPoolSize=1"));
+        ManagedProcess process = ManagedProcess.start(WeedLauncher.plan(name, directory.path(), arguments)
+                .withEnvironment(
+                        "KELP_JAVA_OPTS",
+                        "-Djdk.virtualThreadScheduler.parallelism=1 -Djdk.virtualThreadScheduler.maxPoolSize=1"));
         process.awaitLine(Pattern.compile("is mounted at"), Await.MAX_TIMEOUT);
         return new MountedDirectory(path, process);
     }
@@ -63,7 +67,10 @@ final class MountedDirectory implements AutoCloseable {
      * @return its output
      */
     String run(String line) throws IOException, InterruptedException {
-        Process shell = new ProcessBuilder("sh", "-ec", line).directory(path.toFile()).redirectErrorStream(true).start();
+        Process shell = new ProcessBuilder("sh", "-ec", line)
+                .directory(path.toFile())
+                .redirectErrorStream(true)
+                .start();
         // A hung mount would block the test forever.
         Thread reading = Thread.currentThread();
         boolean[] timedOut = {false};
@@ -80,7 +87,9 @@ final class MountedDirectory implements AutoCloseable {
         String output = new String(shell.getInputStream().readAllBytes());
         int code = shell.waitFor();
         watchdog.interrupt();
-        assertThat(timedOut[0]).as(line + " took longer than " + TIMEOUT_SECONDS + " s").isFalse();
+        assertThat(timedOut[0])
+                .as(line + " took longer than " + TIMEOUT_SECONDS + " s")
+                .isFalse();
         assertThat(code).as(line + " printed " + output).isZero();
         return output;
     }

@@ -63,11 +63,14 @@ class MovingGuideIT {
             new SeaweedFsData(server.data()).addVolume("plain/plain_12");
             server.start();
             shell("echo \"lock; volume.scrub", server.master());
-            assertThat(http.get(server.volume() + "/" + ONE_BYTE).body()).as("one-byte file").hasSize(1);
+            assertThat(http.get(server.volume() + "/" + ONE_BYTE).body())
+                    .as("one-byte file")
+                    .hasSize(1);
 
             Path backup = Files.createDirectory(directory.resolve("backup"));
             run(arguments("backup", PAGE_MASTERS, server.master(), "/backup", backup.toString(), "=3", "=12"));
-            assertThat(VolumeFileRecords.live(backup, "plain_12")).isEqualTo(VolumeFileRecords.live(server.data(), "plain_12"));
+            assertThat(VolumeFileRecords.live(backup, "plain_12"))
+                    .isEqualTo(VolumeFileRecords.live(server.data(), "plain_12"));
         }
     }
 
@@ -84,28 +87,46 @@ class MovingGuideIT {
 
         String volume = address();
         start("volume", volume, arguments("volume", PAGE_MASTERS, all, "/data", data.toString()), "-preStopSeconds=0");
-        assertThat(http.get(volume + "/" + ONE_BYTE).body()).as("read without a master").hasSize(1);
-        assertThat(http.postForm(volume + "/" + ONE_BYTE, "known", "text/plain", new byte[2]).status())
-                .as("write to a known id without a master").isEqualTo(201);
+        assertThat(http.get(volume + "/" + ONE_BYTE).body())
+                .as("read without a master")
+                .hasSize(1);
+        assertThat(http.postForm(volume + "/" + ONE_BYTE, "known", "text/plain", new byte[2])
+                        .status())
+                .as("write to a known id without a master")
+                .isEqualTo(201);
 
         for (String master : masters) {
-            launch("master", master, arguments("master", "-ip=m1", "-ip=" + HOST, "/data", data.toString(), PAGE_MASTERS, all));
+            launch(
+                    "master",
+                    master,
+                    arguments("master", "-ip=m1", "-ip=" + HOST, "/data", data.toString(), PAGE_MASTERS, all));
         }
         for (int i = 0; i < masters.size(); i++) awaitHealth(servers.get(1 + i), masters.get(i) + "/cluster/healthz");
         ToolResult.awaitSuccess("cluster.check", () -> tryShell("echo cluster.check", all));
         assertThat(http.get(masters.getFirst() + "/dir/status").text()).contains(SeaweedFsData.CLUSTER);
-        assertThat(http.get(masters.getFirst() + "/cluster/status").json().path("MaxVolumeId").asInt())
+        assertThat(http.get(masters.getFirst() + "/cluster/status")
+                        .json()
+                        .path("MaxVolumeId")
+                        .asInt())
                 .isGreaterThanOrEqualTo(SeaweedFsData.HIGHEST_VOLUME);
 
         run(arguments("filer.import", "/data/filerldb2", data + "/filerldb2", "Dir=/data", "Dir=" + data));
         String filer = address();
         String gateway = address();
-        start("filer", filer, arguments("filer -", PAGE_MASTERS, all, "/data", data.toString()), "-s3",
+        start(
+                "filer",
+                filer,
+                arguments("filer -", PAGE_MASTERS, all, "/data", data.toString()),
+                "-s3",
                 "-s3.port=" + ports.getLast().http());
         byte[] large = http.get(filer + "/pictures/two.bin").body();
-        assertThat(large).hasSize(65_535 + 4_096).startsWith(http.get(volume + "/12,b597dd4083").body());
+        assertThat(large)
+                .hasSize(65_535 + 4_096)
+                .startsWith(http.get(volume + "/12,b597dd4083").body());
         requireUser(gateway);
-        assertThat(http.send(http.request(filer + "/pictures/new.txt?collection=plain").PUT(BodyPublishers.ofString("new"))).status())
+        assertThat(http.send(http.request(filer + "/pictures/new.txt?collection=plain")
+                                .PUT(BodyPublishers.ofString("new")))
+                        .status())
                 .isEqualTo(201);
 
         shell("echo \"fs.meta.save", all, "localhost:8888", filer);
@@ -113,7 +134,8 @@ class MovingGuideIT {
             assertThat(new String(saved.readAllBytes(), StandardCharsets.ISO_8859_1))
                     .contains("one.bin", "two.bin", "new.txt", "dot.png", "kim.json");
         }
-        for (ManagedProcess server : servers.reversed()) assertThat(server.stop(WeedServer.STOP_TIMEOUT)).isZero();
+        for (ManagedProcess server : servers.reversed())
+            assertThat(server.stop(WeedServer.STOP_TIMEOUT)).isZero();
         old.assertOriginalsIntact();
         assertThat(recordsOf("plain", data)).as("the new file, in any volume").contains("6e6577");
     }
@@ -132,10 +154,18 @@ class MovingGuideIT {
     /** Checks that a user of the SeaweedFS gateway keeps exactly the same permissions. */
     private static void requireUser(String gateway) {
         AwsBasicCredentials key = AwsBasicCredentials.create("AKIAMOVINGKIM0000000", "0123456789".repeat(4));
-        try (S3Client client = S3Client.builder().endpointOverride(URI.create("http://" + gateway)).region(Region.US_EAST_1)
-                .credentialsProvider(StaticCredentialsProvider.create(key)).httpClient(UrlConnectionHttpClient.create()).build()) {
-            assertThat(client.getObjectAsBytes(request -> request.bucket("photos").key("dot.png")).asByteArray()).hasSize(73);
-            assertThatThrownBy(() -> client.putObject(request -> request.bucket("photos").key("dot.png"), RequestBody.fromString("x")))
+        try (S3Client client = S3Client.builder()
+                .endpointOverride(URI.create("http://" + gateway))
+                .region(Region.US_EAST_1)
+                .credentialsProvider(StaticCredentialsProvider.create(key))
+                .httpClient(UrlConnectionHttpClient.create())
+                .build()) {
+            assertThat(client.getObjectAsBytes(
+                                    request -> request.bucket("photos").key("dot.png"))
+                            .asByteArray())
+                    .hasSize(73);
+            assertThatThrownBy(() -> client.putObject(
+                            request -> request.bucket("photos").key("dot.png"), RequestBody.fromString("x")))
                     .hasMessageContaining("403");
         }
     }
@@ -146,7 +176,8 @@ class MovingGuideIT {
         return HOST + ":" + ports.getLast().http();
     }
 
-    private void start(String name, String address, List<String> arguments, String... more) throws InterruptedException {
+    private void start(String name, String address, List<String> arguments, String... more)
+            throws InterruptedException {
         awaitHealth(launch(name, address, arguments, more), address + "/healthz");
     }
 
@@ -155,18 +186,24 @@ class MovingGuideIT {
         if (!command.contains("-ip=" + HOST)) command.add("-ip=" + HOST);
         command.add("-port=" + address.substring(HOST.length() + 1));
         command.addAll(List.of(more));
-        ManagedProcess started = ManagedProcess.start(WeedLauncher.plan(name + servers.size(), directory.path(), command));
+        ManagedProcess started =
+                ManagedProcess.start(WeedLauncher.plan(name + servers.size(), directory.path(), command));
         servers.add(started);
         return started;
     }
 
     private void awaitHealth(ManagedProcess server, String url) throws InterruptedException {
-        server.awaitUntil(url + " is healthy", WeedServer.START_TIMEOUT, () -> http.get(url).status() == 200);
+        server.awaitUntil(
+                url + " is healthy",
+                WeedServer.START_TIMEOUT,
+                () -> http.get(url).status() == 200);
     }
 
     /** Returns the arguments of a {@code ./weed …} command from the page. */
     private static List<String> arguments(String start, String... replacements) throws IOException {
-        return List.of(GuideExamples.line(PAGE, "./weed " + start, replacements).substring("./weed ".length()).split(" "));
+        return List.of(GuideExamples.line(PAGE, "./weed " + start, replacements)
+                .substring("./weed ".length())
+                .split(" "));
     }
 
     private void run(List<String> arguments) throws Exception {
@@ -181,7 +218,8 @@ class MovingGuideIT {
     private ToolResult tryShell(String start, String masters, String... replacements)
             throws IOException, InterruptedException {
         String[] line = GuideExamples.line(PAGE, start, replacements).split(" \\| ./weed ");
-        String[] arguments = line[1].replaceFirst("-master=\\S+", "-master=" + masters).split(" ");
+        String[] arguments =
+                line[1].replaceFirst("-master=\\S+", "-master=" + masters).split(" ");
         return ToolResult.run(directory, line[0].substring("echo ".length()).replace("\"", ""), arguments);
     }
 

@@ -81,8 +81,12 @@ final class NetworkFaults {
     private void awaitFailover(Machine leader, List<Machine> others) throws Exception {
         try {
             Machine next = cluster.awaitLeader(others);
-            Await.until(leader + " steps down", SpreadCluster.TIMEOUT, () ->
-                    cluster.status(leader).map(status -> !status.path("IsLeader").asBoolean(false)).orElse(false));
+            Await.until(
+                    leader + " steps down",
+                    SpreadCluster.TIMEOUT,
+                    () -> cluster.status(leader)
+                            .map(status -> !status.path("IsLeader").asBoolean(false))
+                            .orElse(false));
             history.expectMoreWrites("writes continue under leader " + next);
         } finally {
             cluster.network().heal();
@@ -114,8 +118,10 @@ final class NetworkFaults {
         try {
             for (Machine master : cluster.masters()) {
                 // The leader may assign until its lease expires.
-                Await.until(master + " stops assigning", SpreadCluster.TIMEOUT, () ->
-                        http.get(master.address() + "/dir/assign").status() == 503);
+                Await.until(
+                        master + " stops assigning",
+                        SpreadCluster.TIMEOUT,
+                        () -> http.get(master.address() + "/dir/assign").status() == 503);
                 assertCannotAssign(master);
                 assertServesLookups(master);
             }
@@ -135,6 +141,8 @@ final class NetworkFaults {
 
     private void assertServesLookups(Machine master) throws Exception {
         FullResponse response = http.get(master.address() + "/dir/lookup?volumeId=" + history.someVolume());
-        assertThat(response.status()).as("volume lookup on isolated master %s: %s", master, response).isEqualTo(200);
+        assertThat(response.status())
+                .as("volume lookup on isolated master %s: %s", master, response)
+                .isEqualTo(200);
     }
 }

@@ -55,13 +55,20 @@ final class OperatedCluster implements AutoCloseable {
         void start(String... flags) throws IOException, InterruptedException {
             for (Path disk : disks()) Files.createDirectories(disk);
             List<String> arguments = new ArrayList<>(List.of(
-                    "volume", "-ip=" + HOST, "-port=" + ports.http(), "-mserver=" + master(), "-max=20", "-preStopSeconds=0",
+                    "volume",
+                    "-ip=" + HOST,
+                    "-port=" + ports.http(),
+                    "-mserver=" + master(),
+                    "-max=20",
+                    "-preStopSeconds=0",
                     "-dir=" + disks().stream().map(Path::toString).collect(Collectors.joining(","))));
             arguments.addAll(List.of(flags));
             ManagedProcess started = ManagedProcess.start(WeedLauncher.plan(name, directory.path(), arguments));
             process = started;
-            started.awaitUntil(name + " is registered", VolumeCluster.TIMEOUT, () ->
-                    http.get(master() + "/dir/status").text().contains(address()));
+            started.awaitUntil(
+                    name + " is registered",
+                    VolumeCluster.TIMEOUT,
+                    () -> http.get(master() + "/dir/status").text().contains(address()));
         }
 
         void kill() throws InterruptedException {
@@ -105,10 +112,20 @@ final class OperatedCluster implements AutoCloseable {
     }
 
     void startMaster() throws InterruptedException {
-        ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("master", directory.path(), List.of(
-                "master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir"), "-volumeSizeLimitMB=64")));
+        ManagedProcess started = ManagedProcess.start(WeedLauncher.plan(
+                "master",
+                directory.path(),
+                List.of(
+                        "master",
+                        "-ip=" + HOST,
+                        "-port=" + masterPorts.http(),
+                        "-mdir=" + directory.resolve("mdir"),
+                        "-volumeSizeLimitMB=64")));
         master = started;
-        started.awaitUntil("the master is healthy", VolumeCluster.TIMEOUT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        started.awaitUntil(
+                "the master is healthy",
+                VolumeCluster.TIMEOUT,
+                () -> http.get(master() + "/cluster/healthz").status() == 200);
     }
 
     void killMaster() throws InterruptedException {
@@ -116,11 +133,20 @@ final class OperatedCluster implements AutoCloseable {
     }
 
     void startFiler() throws InterruptedException {
-        ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("filer", directory.path(), List.of(
-                "filer", "-ip=" + HOST, "-port=" + filerPorts.http(), "-defaultStoreDir=" + directory.resolve("names"),
-                "-master=" + master())));
+        ManagedProcess started = ManagedProcess.start(WeedLauncher.plan(
+                "filer",
+                directory.path(),
+                List.of(
+                        "filer",
+                        "-ip=" + HOST,
+                        "-port=" + filerPorts.http(),
+                        "-defaultStoreDir=" + directory.resolve("names"),
+                        "-master=" + master())));
         filer = started;
-        started.awaitUntil("the filer is healthy", VolumeCluster.TIMEOUT, () -> http.get(filer() + "/healthz").status() == 200);
+        started.awaitUntil(
+                "the filer is healthy",
+                VolumeCluster.TIMEOUT,
+                () -> http.get(filer() + "/healthz").status() == 200);
     }
 
     void killFiler() throws InterruptedException {

@@ -39,11 +39,13 @@ class OperationsIT {
     private static final int INCIDENTS = Integer.getInteger("kelp.incidents", 0);
     /** Seed for the default run, which has each incident once. */
     private static final Seed SHORT = new Seed(1);
+
     private static final int FILES = 15;
     private static final int MAX_BYTES = 100_000;
 
     /** Sizes of the acknowledged files; each file's content is seeded with the hash of its path. */
     private final Map<String, Integer> files = new TreeMap<>();
+
     private final List<String> deleted = new ArrayList<>();
     private final HttpFiles http = new HttpFiles(Duration.ofSeconds(10));
     private int number;
@@ -52,7 +54,8 @@ class OperationsIT {
     void everyFileIsReadableOrReportedMissing(TestDirectory directory) throws Exception {
         Seed seed = INCIDENTS == 0 ? SHORT : Seed.announced("OperationsIT");
         SplittableRandom random = seed.random();
-        try (http; OperatedCluster cluster = new OperatedCluster(directory, http, 3);
+        try (http;
+                OperatedCluster cluster = new OperatedCluster(directory, http, 3);
                 FilerClient filer = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse(cluster.filer())))) {
             Incidents incidents = new Incidents(cluster, seed.derive(1).random());
             write(cluster, random);
@@ -77,7 +80,10 @@ class OperationsIT {
             }
             incidents.remountDisk();
             check(cluster, filer, "final check of seed " + seed);
-            Await.until("no volumes are missing", Await.MAX_TIMEOUT, () -> !cluster.shell("cluster.check").out().contains("has been missing"));
+            Await.until(
+                    "no volumes are missing",
+                    Await.MAX_TIMEOUT,
+                    () -> !cluster.shell("cluster.check").out().contains("has been missing"));
         }
     }
 
@@ -89,7 +95,8 @@ class OperationsIT {
             int bytes = random.nextInt(1, MAX_BYTES);
             String target = cluster.filer() + path + (isReplicated ? "?replication=001" : "");
             Await.until(path + " is stored", Await.MAX_TIMEOUT, () -> {
-                FullResponse response = http.send(http.request(target).PUT(BodyPublishers.ofByteArray(content(path, bytes))));
+                FullResponse response =
+                        http.send(http.request(target).PUT(BodyPublishers.ofByteArray(content(path, bytes))));
                 if (response.status() != 201) throw new IOException(response.toString());
                 return true;
             });
@@ -104,7 +111,10 @@ class OperationsIT {
     private void delete(OperatedCluster cluster, SplittableRandom random) throws Exception {
         for (int i = 0; i < FILES / 3; i++) {
             String path = List.copyOf(files.keySet()).get(random.nextInt(files.size()));
-            Await.until(path + " is deleted", Await.MAX_TIMEOUT, () -> http.delete(cluster.filer() + path).status() == 204);
+            Await.until(
+                    path + " is deleted",
+                    Await.MAX_TIMEOUT,
+                    () -> http.delete(cluster.filer() + path).status() == 204);
             files.remove(path);
             deleted.add(path);
         }
@@ -117,11 +127,15 @@ class OperationsIT {
             if (left.isEmpty()) return true;
             String report = cluster.shell("cluster.check").out();
             for (String path : left) {
-                if (!isReported(filer, path, report)) throw new IOException(left.size() + " files are missing, including " + path + ": " + report);
+                if (!isReported(filer, path, report))
+                    throw new IOException(left.size() + " files are missing, including " + path + ": " + report);
             }
             return true;
         });
-        for (String path : deleted) assertThat(http.get(cluster.filer() + path).status()).as(what + ": " + path).isEqualTo(404);
+        for (String path : deleted)
+            assertThat(http.get(cluster.filer() + path).status())
+                    .as(what + ": " + path)
+                    .isEqualTo(404);
     }
 
     private boolean isReadable(OperatedCluster cluster, String path) {
@@ -138,9 +152,13 @@ class OperationsIT {
     }
 
     private static boolean isReported(FilerClient filer, String path, String report) throws IOException {
-        for (FileChunk chunk : filer.find(path).orElseThrow(() -> new IOException("no entry for " + path)).getChunksList()) {
+        for (FileChunk chunk : filer.find(path)
+                .orElseThrow(() -> new IOException("no entry for " + path))
+                .getChunksList()) {
             String volume = ChunkIds.of(chunk).orElseThrow().volume().toString();
-            if (Pattern.compile("has been missing volumes? [^\n]*\\b" + volume + "\\b").matcher(report).find()) return true;
+            if (Pattern.compile("has been missing volumes? [^\n]*\\b" + volume + "\\b")
+                    .matcher(report)
+                    .find()) return true;
         }
         return false;
     }

@@ -40,7 +40,8 @@ final class ProcessFaults {
 
     /** The server's volumes are unavailable in the meantime, so writes go to other volumes. */
     void volumeServerKilled() throws Exception {
-        Machine server = cluster.volumeServers().get(random.nextInt(cluster.volumeServers().size()));
+        Machine server = cluster.volumeServers()
+                .get(random.nextInt(cluster.volumeServers().size()));
         server.kill();
         history.expectMoreWrites("writes continue without " + server);
         cluster.startVolumeServer(server);
@@ -60,8 +61,12 @@ final class ProcessFaults {
         } finally {
             leader.resume();
         }
-        Await.until(leader + " steps down", SpreadCluster.TIMEOUT, () ->
-                cluster.status(leader).map(status -> !status.path("IsLeader").asBoolean(false)).orElse(false));
+        Await.until(
+                leader + " steps down",
+                SpreadCluster.TIMEOUT,
+                () -> cluster.status(leader)
+                        .map(status -> !status.path("IsLeader").asBoolean(false))
+                        .orElse(false));
         cluster.awaitHealthy();
     }
 
@@ -83,7 +88,8 @@ final class ProcessFaults {
     void allRestarted() throws Exception {
         List<Machine> all = all();
         all.forEach(Machine::requestStop);
-        for (Machine machine : all) assertThat(machine.awaitExit()).as("exit code of %s", machine).isZero();
+        for (Machine machine : all)
+            assertThat(machine.awaitExit()).as("exit code of %s", machine).isZero();
         cluster.startAll();
         history.expectMoreWrites("the cluster recovers");
         cluster.awaitHealthy();

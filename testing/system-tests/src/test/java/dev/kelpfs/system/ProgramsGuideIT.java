@@ -47,7 +47,9 @@ class ProgramsGuideIT {
     }
 
     private static List<String> blocks(String page, String language) throws IOException {
-        return GuideExamples.blocks(page, language).stream().map(block -> block.replace("localhost:9333", server.master())).toList();
+        return GuideExamples.blocks(page, language).stream()
+                .map(block -> block.replace("localhost:9333", server.master()))
+                .toList();
     }
 
     @Test
@@ -64,10 +66,14 @@ class ProgramsGuideIT {
         StringBuilder methods = new StringBuilder();
         for (int i = 1; i < examples.size(); i++) {
             calls.append("example").append(i).append("(kelp);\n");
-            methods.append("static void example").append(i).append("(KelpClient kelp) throws Exception {\n")
-                    .append(examples.get(i)).append("}\n");
+            methods.append("static void example")
+                    .append(i)
+                    .append("(KelpClient kelp) throws Exception {\n")
+                    .append(examples.get(i))
+                    .append("}\n");
         }
-        String program = IMPORTS + "public class Examples {\n" + methods + "public static void main(String[] args) throws Exception {\n"
+        String program = IMPORTS + "public class Examples {\n" + methods
+                + "public static void main(String[] args) throws Exception {\n"
                 + "try (KelpClient kelp = KelpClient.connect(ClientOptions.of(ServerAddress.parse(\"" + server.master()
                 + "\")))) {\n" + calls + "}}}\n";
 
@@ -79,8 +85,9 @@ class ProgramsGuideIT {
     void firstStepsExampleRuns() throws Exception {
         String example = blocks("docs/first-steps.md", "java").getFirst();
         Files.writeString(directory.resolve("holiday.jpg"), "a holiday");
-        String program = IMPORTS + "public class FirstSteps {\npublic static void main(String[] args) throws Exception {\n" + example
-                + "System.out.println(\"done\");\n}}\n";
+        String program =
+                IMPORTS + "public class FirstSteps {\npublic static void main(String[] args) throws Exception {\n"
+                        + example + "System.out.println(\"done\");\n}}\n";
         assertThat(java("FirstSteps", program)).isEqualTo("done\n");
     }
 
@@ -88,7 +95,8 @@ class ProgramsGuideIT {
     void shellExamplesRun() throws Exception {
         assumeThat(installed("curl")).as("curl is not installed").isTrue();
         Path bin = Files.createDirectories(directory.resolve("bin"));
-        Path weed = Files.writeString(bin.resolve("weed"), "#!/bin/sh\nexec '" + GuideExamples.ROOT.resolve("weed") + "' \"$@\"\n");
+        Path weed = Files.writeString(
+                bin.resolve("weed"), "#!/bin/sh\nexec '" + GuideExamples.ROOT.resolve("weed") + "' \"$@\"\n");
         assertThat(weed.toFile().setExecutable(true)).isTrue();
         String script = "set -eu\nPATH='" + bin + "':$PATH\n" + String.join("\n", blocks("docs/clients.md", "sh"));
         String output = run(List.of("bash", "-c", script));
@@ -109,7 +117,8 @@ class ProgramsGuideIT {
     }
 
     private static String run(List<String> command) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.path().toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(directory.path().toFile());
         Path errors = directory.resolve("errors.txt");
         builder.redirectError(errors.toFile());
         WeedLauncher.dist().ifPresent(dist -> builder.environment().put("KELP_DIST", dist));
@@ -117,11 +126,14 @@ class ProgramsGuideIT {
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(process.exitValue()).as("%s: %s %s", command.getFirst(), output, Files.readString(errors)).isZero();
+        assertThat(process.exitValue())
+                .as("%s: %s %s", command.getFirst(), output, Files.readString(errors))
+                .isZero();
         return output;
     }
 
     private static boolean installed(String program) {
-        return Arrays.stream(System.getenv("PATH").split(":")).anyMatch(part -> Files.isExecutable(Path.of(part, program)));
+        return Arrays.stream(System.getenv("PATH").split(":"))
+                .anyMatch(part -> Files.isExecutable(Path.of(part, program)));
     }
 }

@@ -76,7 +76,11 @@ interface ProtocolClient extends AutoCloseable {
         @Override
         public List<String> list() throws Exception {
             FullResponse listing = expect(200, http.send(http.request(url + "/").header("Accept", "application/json")));
-            return listing.json().path("Entries").valueStream().map(entry -> baseName(entry.get("FullPath").asString())).toList();
+            return listing.json()
+                    .path("Entries")
+                    .valueStream()
+                    .map(entry -> baseName(entry.get("FullPath").asString()))
+                    .toList();
         }
 
         @Override
@@ -91,7 +95,8 @@ interface ProtocolClient extends AutoCloseable {
             S3Client client = S3Client.builder()
                     .endpointOverride(URI.create("http://" + address))
                     .region(Region.US_EAST_1)
-                    .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKey, secretKey)))
+                    .credentialsProvider(
+                            StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKey, secretKey)))
                     .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(Await.MAX_TIMEOUT))
                     .build();
             return new S3(client, bucket);
@@ -108,12 +113,15 @@ interface ProtocolClient extends AutoCloseable {
 
         @Override
         public byte[] read(String name) {
-            return client.getObjectAsBytes(request -> request.bucket(bucket).key(name)).asByteArray();
+            return client.getObjectAsBytes(request -> request.bucket(bucket).key(name))
+                    .asByteArray();
         }
 
         @Override
         public List<String> list() {
-            return client.listObjectsV2(request -> request.bucket(bucket)).contents().stream().map(S3Object::key).toList();
+            return client.listObjectsV2(request -> request.bucket(bucket)).contents().stream()
+                    .map(S3Object::key)
+                    .toList();
         }
 
         @Override
@@ -141,7 +149,8 @@ interface ProtocolClient extends AutoCloseable {
 
         @Override
         public List<String> list() throws Exception {
-            FullResponse listing = expect(207, http.send(request("").header("Depth", "1").method("PROPFIND", BodyPublishers.noBody())));
+            FullResponse listing = expect(
+                    207, http.send(request("").header("Depth", "1").method("PROPFIND", BodyPublishers.noBody())));
             NodeList hrefs = DocumentBuilderFactory.newDefaultNSInstance()
                     .newDocumentBuilder()
                     .parse(new ByteArrayInputStream(listing.body()))
@@ -159,7 +168,8 @@ interface ProtocolClient extends AutoCloseable {
         }
 
         private HttpRequest.Builder request(String name) {
-            String credentials = Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+            String credentials =
+                    Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
             return http.request(url + "/" + name).header("Authorization", "Basic " + credentials);
         }
     }
@@ -174,7 +184,8 @@ interface ProtocolClient extends AutoCloseable {
             ssh.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
             ssh.start();
             try {
-                ClientSession session = ssh.connect(user, host, port).verify(Await.MAX_TIMEOUT).getSession();
+                ClientSession session =
+                        ssh.connect(user, host, port).verify(Await.MAX_TIMEOUT).getSession();
                 session.addPasswordIdentity(password);
                 session.auth().verify(Await.MAX_TIMEOUT);
                 return new Sftp(ssh, SftpClientFactory.instance().createSftpClient(session), directory);
@@ -223,7 +234,8 @@ interface ProtocolClient extends AutoCloseable {
     /** Uses the Hadoop file system that is registered for the {@code seaweedfs} scheme. */
     record Hadoop(FileSystem fileSystem, String directory) implements ProtocolClient {
         static Hadoop connect(String filer, String directory) throws IOException {
-            return new Hadoop(FileSystem.newInstance(URI.create("seaweedfs://" + filer), new Configuration()), directory);
+            return new Hadoop(
+                    FileSystem.newInstance(URI.create("seaweedfs://" + filer), new Configuration()), directory);
         }
 
         @Override
@@ -242,12 +254,16 @@ interface ProtocolClient extends AutoCloseable {
 
         @Override
         public List<String> list() throws IOException {
-            return Stream.of(fileSystem.listStatus(path(""))).map(status -> status.getPath().getName()).toList();
+            return Stream.of(fileSystem.listStatus(path("")))
+                    .map(status -> status.getPath().getName())
+                    .toList();
         }
 
         @Override
         public void delete(String name) throws IOException {
-            assertThat(fileSystem.delete(path(name), false)).as("%s was deleted", name).isTrue();
+            assertThat(fileSystem.delete(path(name), false))
+                    .as("%s was deleted", name)
+                    .isTrue();
         }
 
         @Override

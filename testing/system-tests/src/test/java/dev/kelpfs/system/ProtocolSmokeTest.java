@@ -73,10 +73,18 @@ class ProtocolSmokeTest {
     static void startServer(TestDirectory classDirectory) throws Exception {
         directory = classDirectory;
         Path identities = Files.writeString(directory.resolve("s3.json"), IDENTITIES);
-        server = new WeedServer(directory, HTTP, "-filer.maxMB=1", "-volume.max=100",
-                "-s3", "-s3.port=" + S3_PORT.http(), "-s3.config=" + identities,
-                "-webdav", "-webdav.port=" + WEBDAV_PORT.http(),
-                "-sftp", "-sftp.port=" + SFTP_PORT.http());
+        server = new WeedServer(
+                directory,
+                HTTP,
+                "-filer.maxMB=1",
+                "-volume.max=100",
+                "-s3",
+                "-s3.port=" + S3_PORT.http(),
+                "-s3.config=" + identities,
+                "-webdav",
+                "-webdav.port=" + WEBDAV_PORT.http(),
+                "-sftp",
+                "-sftp.port=" + SFTP_PORT.http());
         server.withFiler().start();
         for (PortPair port : List.of(S3_PORT, WEBDAV_PORT, SFTP_PORT)) {
             server.process().awaitUntil("port " + port.http() + " accepts connections", Await.MAX_TIMEOUT, () -> {
@@ -93,7 +101,12 @@ class ProtocolSmokeTest {
 
     @AfterAll
     static void stopServer() throws InterruptedException {
-        try (HTTP; S3_PORT; WEBDAV_PORT; SFTP_PORT; WeedServer _ = server; MountedDirectory mounted = mount) {
+        try (HTTP;
+                S3_PORT;
+                WEBDAV_PORT;
+                SFTP_PORT;
+                WeedServer _ = server;
+                MountedDirectory mounted = mount) {
             // Killing the process would leave a stale mount point behind.
             if (mounted != null) {
                 mounted.stop();
@@ -126,7 +139,9 @@ class ProtocolSmokeTest {
         HttpFiles.Assignment assigned = HTTP.assign(server.master());
         String url = assigned.url() + "/" + assigned.id();
 
-        assertThat(HTTP.postForm(url, "blob", "application/octet-stream", content).status()).isEqualTo(201);
+        assertThat(HTTP.postForm(url, "blob", "application/octet-stream", content)
+                        .status())
+                .isEqualTo(201);
         assertArrayEquals(content, get(url).body());
         assertThat(lookUp(assigned.id())).isEqualTo(url);
 
@@ -161,15 +176,18 @@ class ProtocolSmokeTest {
 
     @Test
     void blobHttpReadsChunksOfS3Object() throws Exception {
-        JsonNode metadata = get(server.filer() + LARGE_FILE_PATH + "?metadata=true").json();
-        List<JsonNode> chunks = metadata.path("chunks").valueStream()
+        JsonNode metadata =
+                get(server.filer() + LARGE_FILE_PATH + "?metadata=true").json();
+        List<JsonNode> chunks = metadata.path("chunks")
+                .valueStream()
                 .sorted(Comparator.comparingLong(chunk -> chunk.path("offset").asLong(0)))
                 .toList();
         assertThat(chunks).hasSizeGreaterThan(1);
 
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (JsonNode chunk : chunks) {
-            content.writeBytes(get(lookUp(FileId.parse(chunk.get("file_id").asString()))).body());
+            content.writeBytes(
+                    get(lookUp(FileId.parse(chunk.get("file_id").asString()))).body());
         }
         assertArrayEquals(LARGE_CONTENT, content.toByteArray());
     }
@@ -183,7 +201,8 @@ class ProtocolSmokeTest {
         return switch (protocol) {
             case FILER_HTTP -> new ProtocolClient.FilerHttp(HTTP, server.filer() + BUCKET_PATH);
             case S3 -> connectS3();
-            case WEBDAV -> new ProtocolClient.WebDav(HTTP, HOST + ":" + WEBDAV_PORT.http() + BUCKET_PATH, ACCESS_KEY, SECRET_KEY);
+            case WEBDAV ->
+                new ProtocolClient.WebDav(HTTP, HOST + ":" + WEBDAV_PORT.http() + BUCKET_PATH, ACCESS_KEY, SECRET_KEY);
             case SFTP -> ProtocolClient.Sftp.connect(HOST, SFTP_PORT.http(), ACCESS_KEY, SECRET_KEY, BUCKET_PATH);
             case HADOOP -> ProtocolClient.Hadoop.connect(server.filer(), BUCKET_PATH);
             case NIO -> new ProtocolClient.Nio(Path.of(URI.create("kelp://" + server.filer() + BUCKET_PATH)));
@@ -207,15 +226,22 @@ class ProtocolSmokeTest {
 
     /** Runs the commands in one {@code weed shell} process and returns its standard output. */
     private static String shell(String... commands) throws Exception {
-        ToolResult shell =
-                ToolResult.run(directory, String.join("\n", commands), "shell", "-master=" + server.master(), "-filer=" + server.filer());
+        ToolResult shell = ToolResult.run(
+                directory,
+                String.join("\n", commands),
+                "shell",
+                "-master=" + server.master(),
+                "-filer=" + server.filer());
         assertThat(shell.code()).as("exit code; stderr: %s", shell.err()).isZero();
         return shell.out();
     }
 
     /** Returns the URL of a blob according to the master. */
     private static String lookUp(FileId id) throws Exception {
-        return get(server.master() + "/dir/lookup?volumeId=" + id.volume()).json().at("/locations/0/url").asString() + "/" + id;
+        return get(server.master() + "/dir/lookup?volumeId=" + id.volume())
+                        .json()
+                        .at("/locations/0/url")
+                        .asString() + "/" + id;
     }
 
     private static FullResponse get(String url) throws Exception {

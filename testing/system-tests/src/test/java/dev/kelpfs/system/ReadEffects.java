@@ -23,10 +23,15 @@ record ReadEffects(String name, String request, int status, String expected) {
     static final List<ReadEffects> TABLE = List.of(
             new ReadEffects("dl", "?dl=true", 200, "Content-Disposition: attachment; filename=page.txt"),
             new ReadEffects("response-content-type", "?response-content-type=a/b", 200, "Content-Type: a/b"),
-            new ReadEffects("response-content-disposition", "?response-content-disposition=inline", 200, "Content-Disposition: inline"),
+            new ReadEffects(
+                    "response-content-disposition",
+                    "?response-content-disposition=inline",
+                    200,
+                    "Content-Disposition: inline"),
             new ReadEffects("response-content-language", "?response-content-language=fr", 200, "Content-Language: fr"),
             new ReadEffects("response-content-encoding", "?response-content-encoding=x", 200, "Content-Encoding: x"),
-            new ReadEffects("response-cache-control", "?response-cache-control=no-store", 200, "Cache-Control: no-store"),
+            new ReadEffects(
+                    "response-cache-control", "?response-cache-control=no-store", 200, "Cache-Control: no-store"),
             new ReadEffects("response-expires", "?response-expires=0", 200, "Expires: 0"),
             new ReadEffects("Accept-Encoding", "Accept-Encoding: gzip", 200, "Content-Encoding: gzip"),
             new ReadEffects("Accept-Encoding", "Accept-Encoding: gzip", 200, "ETag: GZIP"),

@@ -51,18 +51,25 @@ class RealClientsIT {
         server.close();
         http.close();
         Files.createDirectories(TABLE.getParent());
-        Files.writeString(TABLE, String.format(ROW, "client", "does", "") + String.join("", ROWS), StandardCharsets.UTF_8);
+        Files.writeString(
+                TABLE, String.format(ROW, "client", "does", "") + String.join("", ROWS), StandardCharsets.UTF_8);
     }
 
     @TestFactory
     Stream<DynamicContainer> everyClientWorks() {
-        return Stream.of(new CurlClient(), new WgetClient(), new JdkHttpClient(), new ApacheHttpClient(), new RequestsClient(),
-                new BrowserClient()).map(client -> dynamicContainer(client.name(), tests(client)));
+        return Stream.of(
+                        new CurlClient(),
+                        new WgetClient(),
+                        new JdkHttpClient(),
+                        new ApacheHttpClient(),
+                        new RequestsClient(),
+                        new BrowserClient())
+                .map(client -> dynamicContainer(client.name(), tests(client)));
     }
 
     private static Stream<DynamicNode> tests(RealClient client) {
-        Optional<String> skipReason = isOptIn(client)
-                ? Optional.of("runs only in system-tests/real-clients") : client.missing();
+        Optional<String> skipReason =
+                isOptIn(client) ? Optional.of("runs only in system-tests/real-clients") : client.missing();
         if (skipReason.isPresent()) {
             return Stream.of(dynamicTest("is available", () -> {
                 ROWS.add(String.format(ROW, client.name(), "(nothing)", "skipped: " + skipReason.get()));
@@ -80,7 +87,9 @@ class RealClientsIT {
         String outcome = "FAILED";
         try {
             trial.attempt().on(site);
-            assertThat(server.process().isAlive()).as("the server is still running").isTrue();
+            assertThat(server.process().isAlive())
+                    .as("the server is still running")
+                    .isTrue();
             outcome = "ok";
         } finally {
             ROWS.add(String.format(ROW, client.version(), trial.what(), outcome));

@@ -34,16 +34,26 @@ class RepairIT {
         for (String name : List.of("one", "two", "three")) cluster.startServer(name, "r1");
         HttpFiles.Assignment first = http.assign(cluster.master());
         // A new cluster briefly has only one volume.
-        Await.until("several volumes exist", VolumeCluster.TIMEOUT,
-                () -> !http.assign(cluster.master()).id().volume().equals(first.id().volume()));
+        Await.until(
+                "several volumes exist",
+                VolumeCluster.TIMEOUT,
+                () -> !http.assign(cluster.master())
+                        .id()
+                        .volume()
+                        .equals(first.id().volume()));
         Seed seed = new Seed(20);
         for (int i = 0; i < FILES; i++) {
             HttpFiles.Assignment file = http.assign(cluster.master());
             byte[] content = seed.bytes(100 + 997 * i);
             // If the first attempt reached one of the replicas, the retry finds the file unchanged there and returns
             // 204.
-            Await.until("a file is stored", VolumeCluster.TIMEOUT,
-                    () -> http.post(file.url() + "/" + file.id(), "a/b", content).status() / 100 == 2);
+            Await.until(
+                    "a file is stored",
+                    VolumeCluster.TIMEOUT,
+                    () -> http.post(file.url() + "/" + file.id(), "a/b", content)
+                                            .status()
+                                    / 100
+                            == 2);
             files.put(file, content);
         }
     }
@@ -58,7 +68,10 @@ class RepairIT {
     void restoresAndVerifiesReplicasOfDeadServer() throws Exception {
         VolumeCluster.Server dead = cluster.at(holders().first());
         dead.process().kill();
-        Await.until("the master drops the dead server", VolumeCluster.TIMEOUT, () -> !holders().contains(dead.address()));
+        Await.until(
+                "the master drops the dead server",
+                VolumeCluster.TIMEOUT,
+                () -> !holders().contains(dead.address()));
         ToolResult plan = shell("volume.fix.replication");
         assertThat(plan.code()).as(plan.err()).isZero();
         assertThat(plan.out()).contains("has 1 of 2 replicas").contains("use -apply to execute them");
@@ -92,15 +105,22 @@ class RepairIT {
     private void assertEveryFileHasTwoIdenticalReplicas() throws Exception {
         assertThat(volumes()).hasSizeGreaterThan(1);
         for (String volume : volumes()) {
-            Await.until("volume " + volume + " has two replicas", VolumeCluster.TIMEOUT, () -> cluster.locations(volume).size() == 2);
+            Await.until(
+                    "volume " + volume + " has two replicas",
+                    VolumeCluster.TIMEOUT,
+                    () -> cluster.locations(volume).size() == 2);
             List<String> replicas = cluster.locations(volume);
-            Await.until("both replicas of volume " + volume + " are identical", VolumeCluster.TIMEOUT,
+            Await.until(
+                    "both replicas of volume " + volume + " are identical",
+                    VolumeCluster.TIMEOUT,
                     () -> records(replicas.get(0), volume).equals(records(replicas.get(1), volume)));
         }
         for (Map.Entry<HttpFiles.Assignment, byte[]> file : files.entrySet()) {
             for (String server : cluster.locations(file.getKey().id().volume())) {
                 FullResponse response = http.get(server + "/" + file.getKey().id() + "?proxied=true");
-                assertThat(response.status()).as("%s on %s", file.getKey().id(), server).isEqualTo(200);
+                assertThat(response.status())
+                        .as("%s on %s", file.getKey().id(), server)
+                        .isEqualTo(200);
                 assertThat(response.body()).isEqualTo(file.getValue());
             }
         }

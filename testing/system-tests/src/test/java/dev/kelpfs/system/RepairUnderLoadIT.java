@@ -21,7 +21,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Tests replicas across servers and racks while clients write: a server is killed, and the master restores its replicas
  * automatically.
  */
-@EnabledIfSystemProperty(named = "kelp.repair.load", matches = "true", disabledReason = "takes minutes; see CONTRIBUTING.md for the command")
+@EnabledIfSystemProperty(
+        named = "kelp.repair.load",
+        matches = "true",
+        disabledReason = "takes minutes; see CONTRIBUTING.md for the command")
 @ExtendWith(TestDirectories.class)
 class RepairUnderLoadIT {
     private static final int CLIENTS = 6;
@@ -29,12 +32,14 @@ class RepairUnderLoadIT {
 
     @Test
     void restoresReplicasAndRemovesSurplus(TestDirectory directory) throws Exception {
-        try (HttpFiles http = new HttpFiles(); VolumeCluster cluster = new VolumeCluster(directory, http)) {
+        try (HttpFiles http = new HttpFiles();
+                VolumeCluster cluster = new VolumeCluster(directory, http)) {
             cluster.startMaster("-repairAfter=2s");
             for (String name : List.of("one", "two", "three")) cluster.startServer(name, "r1");
             cluster.startServer("four", "r2");
             // A new cluster briefly has only one volume, which is not on every server.
-            HttpFiles.Assignment place = Await.value("a file id is assigned", VolumeCluster.TIMEOUT, () -> cluster.tryAssign("001"));
+            HttpFiles.Assignment place =
+                    Await.value("a file id is assigned", VolumeCluster.TIMEOUT, () -> cluster.tryAssign("001"));
             VolumeCluster.Server dead = cluster.at(place.url());
             ReplicatedLoad load = new ReplicatedLoad(cluster, http, List.of("001", "010"));
             load.start(CLIENTS, Seed.announced("repair under load"));
@@ -48,26 +53,36 @@ class RepairUnderLoadIT {
 
             dead.start();
             for (String volume : volumes(load)) {
-                Await.until("the server keeps volume " + volume + " only if it holds one of the two replicas", VolumeCluster.TIMEOUT, () -> {
-                    List<String> servers = cluster.locations(volume);
-                    return servers.size() == 2
-                            && servers.contains(dead.address()) == Files.exists(dead.data().resolve(volume + ".dat"));
-                });
+                Await.until(
+                        "the server keeps volume " + volume + " only if it holds one of the two replicas",
+                        VolumeCluster.TIMEOUT,
+                        () -> {
+                            List<String> servers = cluster.locations(volume);
+                            return servers.size() == 2
+                                    && servers.contains(dead.address())
+                                            == Files.exists(dead.data().resolve(volume + ".dat"));
+                        });
             }
             awaitTwoIdenticalReplicas(cluster, load, Set.of());
             assertEveryFileIsOnBothReplicas(http, cluster, load);
-            assertThat(http.get(cluster.master() + "/").text()).contains("Replicated volumes").contains(" in sync");
+            assertThat(http.get(cluster.master() + "/").text())
+                    .contains("Replicated volumes")
+                    .contains(" in sync");
         }
     }
 
     private static void awaitMore(ReplicatedLoad load) throws InterruptedException {
         long before = load.acknowledged();
-        Await.until(CHANGES + " more changes are acknowledged", VolumeCluster.TIMEOUT,
+        Await.until(
+                CHANGES + " more changes are acknowledged",
+                VolumeCluster.TIMEOUT,
                 () -> load.acknowledged() >= before + CHANGES || !load.errors().isEmpty());
     }
 
     private static Set<String> volumes(ReplicatedLoad load) {
-        return load.contents().keySet().stream().map(file -> file.id().volume().toString()).collect(Collectors.toCollection(TreeSet::new));
+        return load.contents().keySet().stream()
+                .map(file -> file.id().volume().toString())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /**
@@ -75,24 +90,32 @@ class RepairUnderLoadIT {
      *
      * @param without servers that must not hold any of them
      */
-    private static void awaitTwoIdenticalReplicas(VolumeCluster cluster, ReplicatedLoad load, Set<String> without) throws InterruptedException {
+    private static void awaitTwoIdenticalReplicas(VolumeCluster cluster, ReplicatedLoad load, Set<String> without)
+            throws InterruptedException {
         for (String volume : volumes(load)) {
             Await.until("volume " + volume + " has two identical replicas", VolumeCluster.TIMEOUT, () -> {
                 List<String> servers = cluster.locations(volume);
-                return servers.size() == 2 && servers.stream().noneMatch(without::contains)
+                return servers.size() == 2
+                        && servers.stream().noneMatch(without::contains)
                         && VolumeFileRecords.live(cluster.at(servers.get(0)).data(), volume)
-                                .equals(VolumeFileRecords.live(cluster.at(servers.get(1)).data(), volume));
+                                .equals(VolumeFileRecords.live(
+                                        cluster.at(servers.get(1)).data(), volume));
             });
         }
     }
 
-    private static void assertEveryFileIsOnBothReplicas(HttpFiles http, VolumeCluster cluster, ReplicatedLoad load) throws Exception {
-        for (Map.Entry<HttpFiles.Assignment, Optional<byte[]>> file : load.contents().entrySet()) {
+    private static void assertEveryFileIsOnBothReplicas(HttpFiles http, VolumeCluster cluster, ReplicatedLoad load)
+            throws Exception {
+        for (Map.Entry<HttpFiles.Assignment, Optional<byte[]>> file :
+                load.contents().entrySet()) {
             for (String server : cluster.locations(file.getKey().id().volume())) {
                 FullResponse response = http.get(server + "/" + file.getKey().id() + "?proxied=true");
                 String what = file.getKey().id() + " on " + server;
                 assertThat(response.status()).as(what).isEqualTo(file.getValue().isPresent() ? 200 : 404);
-                if (file.getValue().isPresent()) assertThat(response.body()).as(what).isEqualTo(file.getValue().get());
+                if (file.getValue().isPresent())
+                    assertThat(response.body())
+                            .as(what)
+                            .isEqualTo(file.getValue().get());
             }
         }
     }

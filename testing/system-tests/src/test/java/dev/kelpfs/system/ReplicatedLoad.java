@@ -78,7 +78,8 @@ final class ReplicatedLoad {
         }
     }
 
-    private void step(SplittableRandom random, List<HttpFiles.Assignment> own) throws IOException, InterruptedException {
+    private void step(SplittableRandom random, List<HttpFiles.Assignment> own)
+            throws IOException, InterruptedException {
         int dice = random.nextInt(10);
         if (dice < 8 || own.isEmpty()) {
             Optional<HttpFiles.Assignment> place = tryAssign(random);
@@ -128,7 +129,8 @@ final class ReplicatedLoad {
         boolean succeedsAt(String url) throws IOException, InterruptedException;
     }
 
-    private void retryUntilAcknowledged(HttpFiles.Assignment place, String what, Attempt attempt) throws InterruptedException, IOException {
+    private void retryUntilAcknowledged(HttpFiles.Assignment place, String what, Attempt attempt)
+            throws InterruptedException, IOException {
         List<String> servers = new ArrayList<>(List.of(place.url()));
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
             String server = servers.get(i % servers.size());

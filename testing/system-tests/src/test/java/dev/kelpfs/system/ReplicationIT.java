@@ -41,18 +41,23 @@ class ReplicationIT {
     }
 
     private static HttpFiles.Assignment assign(String replication) throws InterruptedException {
-        return Await.value("a file id is assigned for replication " + replication, VolumeCluster.TIMEOUT, () -> CLUSTER.tryAssign(replication));
+        return Await.value(
+                "a file id is assigned for replication " + replication,
+                VolumeCluster.TIMEOUT,
+                () -> CLUSTER.tryAssign(replication));
     }
 
     private static List<String> replicas(HttpFiles.Assignment place) throws InterruptedException {
-        return Await.value("both replicas of volume " + place.id().volume() + " are registered", VolumeCluster.TIMEOUT, () -> {
-            List<String> urls = CLUSTER.locations(place.id().volume());
-            return urls.size() == 2 ? Optional.of(urls) : Optional.empty();
-        });
+        return Await.value(
+                "both replicas of volume " + place.id().volume() + " are registered", VolumeCluster.TIMEOUT, () -> {
+                    List<String> urls = CLUSTER.locations(place.id().volume());
+                    return urls.size() == 2 ? Optional.of(urls) : Optional.empty();
+                });
     }
 
     /** Reads a file from one server only, without forwarding. */
-    private static FullResponse local(String server, HttpFiles.Assignment place) throws IOException, InterruptedException {
+    private static FullResponse local(String server, HttpFiles.Assignment place)
+            throws IOException, InterruptedException {
         return HTTP.get(server + "/" + place.id() + "?proxied=true");
     }
 
@@ -69,52 +74,80 @@ class ReplicationIT {
         load.start(CLIENTS, Seed.announced("replicated load"));
         awaitMore(load, 300);
         middle.process().kill();
-        Await.until("writes fail because a replica is down", VolumeCluster.TIMEOUT, () -> load.failures() > 5 || !load.errors().isEmpty());
+        Await.until(
+                "writes fail because a replica is down",
+                VolumeCluster.TIMEOUT,
+                () -> load.failures() > 5 || !load.errors().isEmpty());
         middle.start();
         awaitMore(load, 300);
         load.finish();
 
         assertThat(load.errors()).isEmpty();
         Map<String, List<String>> volumes = new TreeMap<>();
-        for (Map.Entry<HttpFiles.Assignment, Optional<byte[]>> file : load.contents().entrySet()) {
+        for (Map.Entry<HttpFiles.Assignment, Optional<byte[]>> file :
+                load.contents().entrySet()) {
             HttpFiles.Assignment place = file.getKey();
             List<String> servers = replicas(place);
             volumes.put(place.id().volume().toString(), servers);
             for (String server : servers) {
                 FullResponse response = local(server, place);
-                assertThat(response.status()).as("%s on %s", place.id(), server).isEqualTo(file.getValue().isPresent() ? 200 : 404);
-                if (file.getValue().isPresent()) assertThat(response.body()).isEqualTo(file.getValue().get());
+                assertThat(response.status())
+                        .as("%s on %s", place.id(), server)
+                        .isEqualTo(file.getValue().isPresent() ? 200 : 404);
+                if (file.getValue().isPresent())
+                    assertThat(response.body()).isEqualTo(file.getValue().get());
             }
         }
         assertThat(volumes).as("volumes written to").hasSizeGreaterThan(1);
         for (Map.Entry<String, List<String>> volume : volumes.entrySet()) {
-            Map<String, String> one = VolumeFileRecords.live(CLUSTER.at(volume.getValue().get(0)).data(), volume.getKey());
-            Map<String, String> other = VolumeFileRecords.live(CLUSTER.at(volume.getValue().get(1)).data(), volume.getKey());
-            assertThat(other).as("records of volume " + volume.getKey() + ", byte for byte").isEqualTo(one).isNotEmpty();
+            Map<String, String> one =
+                    VolumeFileRecords.live(CLUSTER.at(volume.getValue().get(0)).data(), volume.getKey());
+            Map<String, String> other =
+                    VolumeFileRecords.live(CLUSTER.at(volume.getValue().get(1)).data(), volume.getKey());
+            assertThat(other)
+                    .as("records of volume " + volume.getKey() + ", byte for byte")
+                    .isEqualTo(one)
+                    .isNotEmpty();
         }
     }
 
     private static void awaitMore(ReplicatedLoad load, int changes) throws InterruptedException {
         long before = load.acknowledged();
-        Await.until("more changes are acknowledged", VolumeCluster.TIMEOUT,
+        Await.until(
+                "more changes are acknowledged",
+                VolumeCluster.TIMEOUT,
                 () -> load.acknowledged() >= before + changes || !load.errors().isEmpty());
     }
 
     @Test
     void reconcilesDivergedReplicas() throws Exception {
         HttpFiles.Assignment onlyLeft = assign("001");
-        HttpFiles.Assignment onlyMiddle = Await.value("another id in the same volume", VolumeCluster.TIMEOUT, () ->
-                CLUSTER.tryAssign("001").filter(other -> other.id().volume().equals(onlyLeft.id().volume())));
+        HttpFiles.Assignment onlyMiddle = Await.value(
+                "another id in the same volume",
+                VolumeCluster.TIMEOUT,
+                () -> CLUSTER.tryAssign("001")
+                        .filter(other ->
+                                other.id().volume().equals(onlyLeft.id().volume())));
         replicas(onlyLeft);
         byte[] content = new Seed(4).bytes(5_000);
         // Stores the file on one server only.
-        assertThat(HTTP.post(left.address() + "/" + onlyLeft.id() + "?type=replicate", "a/b", content).status()).isEqualTo(201);
-        assertThat(HTTP.post(middle.address() + "/" + onlyMiddle.id() + "?type=replicate", "a/b", content).status()).isEqualTo(201);
+        assertThat(HTTP.post(left.address() + "/" + onlyLeft.id() + "?type=replicate", "a/b", content)
+                        .status())
+                .isEqualTo(201);
+        assertThat(HTTP.post(middle.address() + "/" + onlyMiddle.id() + "?type=replicate", "a/b", content)
+                        .status())
+                .isEqualTo(201);
 
         String check = "volume.check.disk -volumeId=" + onlyLeft.id().volume();
-        assertThat(ToolResult.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master()).code()).as("replicas differ").isEqualTo(1);
+        assertThat(ToolResult.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master())
+                        .code())
+                .as("replicas differ")
+                .isEqualTo(1);
         ToolResult repaired = ToolResult.run(
-                DIRECTORY, "lock; cluster.status; " + check + " -apply; unlock", "shell", "-master=" + CLUSTER.master());
+                DIRECTORY,
+                "lock; cluster.status; " + check + " -apply; unlock",
+                "shell",
+                "-master=" + CLUSTER.master());
         assertThat(repaired.code()).as(repaired.err()).isZero();
         assertThat(repaired.out()).contains("held by");
         for (VolumeCluster.Server server : List.of(left, middle)) {
@@ -124,9 +157,15 @@ class ReplicationIT {
 
         // Overwrites the file with data of the same length, on one server only.
         byte[] later = new Seed(6).bytes(content.length);
-        assertThat(HTTP.post(middle.address() + "/" + onlyLeft.id() + "?type=replicate", "a/b", later).status()).isEqualTo(201);
-        assertThat(ToolResult.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master()).code()).as("replicas differ again").isEqualTo(1);
-        repaired = ToolResult.run(DIRECTORY, "lock; " + check + " -apply; unlock", "shell", "-master=" + CLUSTER.master());
+        assertThat(HTTP.post(middle.address() + "/" + onlyLeft.id() + "?type=replicate", "a/b", later)
+                        .status())
+                .isEqualTo(201);
+        assertThat(ToolResult.run(DIRECTORY, check, "shell", "-master=" + CLUSTER.master())
+                        .code())
+                .as("replicas differ again")
+                .isEqualTo(1);
+        repaired =
+                ToolResult.run(DIRECTORY, "lock; " + check + " -apply; unlock", "shell", "-master=" + CLUSTER.master());
         assertThat(repaired.code()).as(repaired.err()).isZero();
         assertThat(local(left.address(), onlyLeft).body()).isEqualTo(later);
     }
@@ -146,13 +185,21 @@ class ReplicationIT {
             FullResponse response = HTTP.post(server + "/" + second.id(), "a/b", small);
             assertThat(response.status()).isEqualTo(500);
             assertThat(response.text()).contains(middle.address());
-            assertThat(HTTP.post(server + "/" + second.id(), "a/b", large).status()).as("large write").isEqualTo(500);
-            assertThat(HTTP.get(server + "/" + first.id()).body()).as("reads continue").isEqualTo(small);
-            assertThat(HTTP.delete(server + "/" + first.id()).status()).as("delete").isEqualTo(500);
+            assertThat(HTTP.post(server + "/" + second.id(), "a/b", large).status())
+                    .as("large write")
+                    .isEqualTo(500);
+            assertThat(HTTP.get(server + "/" + first.id()).body())
+                    .as("reads continue")
+                    .isEqualTo(small);
+            assertThat(HTTP.delete(server + "/" + first.id()).status())
+                    .as("delete")
+                    .isEqualTo(500);
         } finally {
             middle.resume();
         }
-        Await.until("the retried write succeeds", VolumeCluster.TIMEOUT,
+        Await.until(
+                "the retried write succeeds",
+                VolumeCluster.TIMEOUT,
                 () -> HTTP.post(server + "/" + second.id(), "a/b", large).status() / 100 == 2);
         Await.until("the retried delete succeeds", VolumeCluster.TIMEOUT, () -> {
             int status = HTTP.delete(server + "/" + first.id()).status();
@@ -168,22 +215,32 @@ class ReplicationIT {
     void replicatedWritesContinueWithoutAMaster() throws Exception {
         byte[] content = new Seed(3).bytes(10_000);
         HttpFiles.Assignment known = assign("010");
-        HttpFiles.Assignment place = Await.value("another id in the same volume", VolumeCluster.TIMEOUT, () ->
-                CLUSTER.tryAssign("010").filter(other -> other.id().volume().equals(known.id().volume())));
+        HttpFiles.Assignment place = Await.value(
+                "another id in the same volume",
+                VolumeCluster.TIMEOUT,
+                () -> CLUSTER.tryAssign("010")
+                        .filter(other -> other.id().volume().equals(known.id().volume())));
         List<String> servers = replicas(known);
-        assertThat(HTTP.post(servers.get(0) + "/" + known.id(), "a/b", content).status()).isEqualTo(201);
+        assertThat(HTTP.post(servers.get(0) + "/" + known.id(), "a/b", content).status())
+                .isEqualTo(201);
         CLUSTER.masterProcess().kill();
         try {
             for (VolumeCluster.Server server : List.of(left, middle, right)) {
                 assertThat(HTTP.get(server.address() + "/healthz").status()).isEqualTo(200);
                 assertThat(HTTP.get(server.address() + "/readyz").status()).isEqualTo(200);
             }
-            assertThat(HTTP.post(servers.get(0) + "/" + place.id(), "a/b", content).status()).isEqualTo(201);
-            for (String server : servers) assertThat(local(server, place).body()).isEqualTo(content);
+            assertThat(HTTP.post(servers.get(0) + "/" + place.id(), "a/b", content)
+                            .status())
+                    .isEqualTo(201);
+            for (String server : servers)
+                assertThat(local(server, place).body()).isEqualTo(content);
             assertThat(HTTP.get(servers.get(1) + "/" + known.id()).body()).isEqualTo(content);
         } finally {
             CLUSTER.startMaster();
         }
-        Await.until("the master assigns again", VolumeCluster.TIMEOUT, () -> CLUSTER.tryAssign("010").isPresent());
+        Await.until(
+                "the master assigns again",
+                VolumeCluster.TIMEOUT,
+                () -> CLUSTER.tryAssign("010").isPresent());
     }
 }

@@ -29,19 +29,23 @@ final class RequestsClient implements RealClient {
 
     @Override
     public Optional<String> missing() {
-        return python().isPresent() ? Optional.empty()
+        return python().isPresent()
+                ? Optional.empty()
                 : Optional.of("python3 with requests is not installed (Debian: python3-requests, PyPI: requests)");
     }
 
     @Override
     public String version() {
-        return "requests " + python().map(found -> printed(found, "import requests; print(requests.__version__)")).orElse("");
+        return "requests "
+                + python().map(found -> printed(found, "import requests; print(requests.__version__)"))
+                        .orElse("");
     }
 
     @Override
     public List<Trial> trials() {
         return TRIALS.entrySet().stream()
-                .map(trial -> new Trial(trial.getValue(), site -> attempt(site, trial.getKey()))).toList();
+                .map(trial -> new Trial(trial.getValue(), site -> attempt(site, trial.getKey())))
+                .toList();
     }
 
     private static void attempt(ClientSite site, String trial) throws Exception {
@@ -49,19 +53,30 @@ final class RequestsClient implements RealClient {
         try (var source = RequestsClient.class.getResourceAsStream(SCRIPT)) {
             script = site.write(SCRIPT, source == null ? new byte[0] : source.readAllBytes());
         }
-        site.run(python().orElseThrow(), script.toString(), trial, site.newFileUrl(), site.master(), site.file(500_000).toString());
+        site.run(
+                python().orElseThrow(),
+                script.toString(),
+                trial,
+                site.newFileUrl(),
+                site.master(),
+                site.file(500_000).toString());
     }
 
     /** Returns the first Python interpreter that has the library. */
     private static Optional<String> python() {
         return List.of("python3", "/usr/bin/python3").stream()
-                .filter(one -> one.startsWith("/") ? Files.isExecutable(Path.of(one)) : ClientSite.program(one).isPresent())
-                .filter(one -> printed(one, "import requests; print('yes')").equals("yes")).findFirst();
+                .filter(one -> one.startsWith("/")
+                        ? Files.isExecutable(Path.of(one))
+                        : ClientSite.program(one).isPresent())
+                .filter(one -> printed(one, "import requests; print('yes')").equals("yes"))
+                .findFirst();
     }
 
     private static String printed(String python, String program) {
         try {
-            Process process = new ProcessBuilder(python, "-c", program).redirectErrorStream(true).start();
+            Process process = new ProcessBuilder(python, "-c", program)
+                    .redirectErrorStream(true)
+                    .start();
             return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         } catch (IOException notThere) {
             return "";

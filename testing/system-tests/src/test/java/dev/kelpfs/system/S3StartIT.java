@@ -43,31 +43,43 @@ class S3StartIT {
     /** Also checks that events are retained until the receiver accepts them, even if the server is killed. */
     @Test
     void printedKeyWorks(TestDirectory directory) throws Exception {
-        try (HttpFiles http = new HttpFiles(); PortPair filer = PortPair.reserve(); PortPair s3 = PortPair.reserve();
+        try (HttpFiles http = new HttpFiles();
+                PortPair filer = PortPair.reserve();
+                PortPair s3 = PortPair.reserve();
                 EventReceiver receiver = new EventReceiver();
-                WeedServer server = new WeedServer(directory, http, "-s3", "-filer.port=" + filer.http(), "-s3.port=" + s3.http())) {
+                WeedServer server = new WeedServer(
+                        directory, http, "-s3", "-filer.port=" + filer.http(), "-s3.port=" + s3.http())) {
             server.start();
             String id = printed(server.process(), KEY_ID);
             try (S3Client client = client(server.process(), printed(server.process(), ENDPOINT))) {
                 client.createBucket(request -> request.bucket("first-bucket"));
-                client.putObject(request -> request.bucket("first-bucket").key("notes/monday.txt"), RequestBody.fromString("rain at noon"));
+                client.putObject(
+                        request -> request.bucket("first-bucket").key("notes/monday.txt"),
+                        RequestBody.fromString("rain at noon"));
                 String target = receiver.define("127.0.0.1:" + filer.http());
-                client.putBucketNotificationConfiguration(request -> request.bucket("first-bucket").notificationConfiguration(rules ->
-                        rules.queueConfigurations(QueueConfiguration.builder().queueArn(target)
-                                .eventsWithStrings("s3:ObjectCreated:*", "s3:ObjectRemoved:*").build())));
+                client.putBucketNotificationConfiguration(request -> request.bucket("first-bucket")
+                        .notificationConfiguration(rules -> rules.queueConfigurations(QueueConfiguration.builder()
+                                .queueArn(target)
+                                .eventsWithStrings("s3:ObjectCreated:*", "s3:ObjectRemoved:*")
+                                .build())));
                 receiver.awaitRejection();
                 for (int bytes = 1; bytes <= 20; bytes++) {
                     String content = "x".repeat(bytes);
-                    client.putObject(request -> request.bucket("first-bucket").key("again"), RequestBody.fromString(content));
+                    client.putObject(
+                            request -> request.bucket("first-bucket").key("again"), RequestBody.fromString(content));
                 }
             }
             server.process().kill();
             receiver.startAccepting();
             server.start();
 
-            assertThat(printed(server.process(), KEY_ID)).as("the key is unchanged").isEqualTo(id);
+            assertThat(printed(server.process(), KEY_ID))
+                    .as("the key is unchanged")
+                    .isEqualTo(id);
             try (S3Client client = client(server.process(), printed(server.process(), ENDPOINT))) {
-                assertThat(client.getObjectAsBytes(request -> request.bucket("first-bucket").key("notes/monday.txt")).asUtf8String())
+                assertThat(client.getObjectAsBytes(request ->
+                                        request.bucket("first-bucket").key("notes/monday.txt"))
+                                .asUtf8String())
                         .isEqualTo("rain at noon");
                 client.deleteObject(request -> request.bucket("first-bucket").key("again"));
             }
@@ -84,22 +96,36 @@ class S3StartIT {
         try {
             for (int i = 0; i < SERVERS; i++) servers.add(startOneOfThree(directory, ports, i));
             for (ManagedProcess server : servers) printed(server, ENDPOINT);
-            Await.until("all servers agree on one key", Await.MAX_TIMEOUT, () -> servers.stream().map(S3StartIT::lastKey).distinct().count() == 1);
+            Await.until(
+                    "all servers agree on one key",
+                    Await.MAX_TIMEOUT,
+                    () -> servers.stream().map(S3StartIT::lastKey).distinct().count() == 1);
             String id = lastKey(servers.getFirst());
             try (S3Client client = client(servers.getFirst(), printed(servers.getFirst(), ENDPOINT))) {
                 client.createBucket(request -> request.bucket("first-bucket"));
-                client.putObject(request -> request.bucket("first-bucket").key("notes/monday.txt"), RequestBody.fromString("rain at noon"));
+                client.putObject(
+                        request -> request.bucket("first-bucket").key("notes/monday.txt"),
+                        RequestBody.fromString("rain at noon"));
             }
             try (S3Client client = client(servers.getLast(), printed(servers.getLast(), ENDPOINT))) {
-                Await.until("the object is visible on the other servers", Await.MAX_TIMEOUT, () -> keys(client).equals(List.of("notes/monday.txt")));
+                Await.until(
+                        "the object is visible on the other servers",
+                        Await.MAX_TIMEOUT,
+                        () -> keys(client).equals(List.of("notes/monday.txt")));
                 servers.getFirst().kill();
                 assertThat(text(client, "notes/monday.txt")).isEqualTo("rain at noon");
-                client.putObject(request -> request.bucket("first-bucket").key("notes/tuesday.txt"), RequestBody.fromString("sun"));
+                client.putObject(
+                        request -> request.bucket("first-bucket").key("notes/tuesday.txt"),
+                        RequestBody.fromString("sun"));
             }
             servers.set(0, startOneOfThree(directory, ports, 0));
-            assertThat(printed(servers.getFirst(), KEY_ID)).as("the key is unchanged").isEqualTo(id);
+            assertThat(printed(servers.getFirst(), KEY_ID))
+                    .as("the key is unchanged")
+                    .isEqualTo(id);
             try (S3Client client = client(servers.getFirst(), printed(servers.getFirst(), ENDPOINT))) {
-                assertThat(text(client, "notes/tuesday.txt")).as("object written during the outage").isEqualTo("sun");
+                assertThat(text(client, "notes/tuesday.txt"))
+                        .as("object written during the outage")
+                        .isEqualTo("sun");
             }
         } finally {
             servers.forEach(ManagedProcess::close);
@@ -107,23 +133,36 @@ class S3StartIT {
         }
     }
 
-    private static ManagedProcess startOneOfThree(TestDirectory directory, List<PortPair> ports, int number) throws Exception {
-        String masters = IntStream.range(0, SERVERS).mapToObj(i -> "127.0.0.1:" + ports.get(i * PORTS.size()).http())
+    private static ManagedProcess startOneOfThree(TestDirectory directory, List<PortPair> ports, int number)
+            throws Exception {
+        String masters = IntStream.range(0, SERVERS)
+                .mapToObj(i -> "127.0.0.1:" + ports.get(i * PORTS.size()).http())
                 .collect(Collectors.joining(","));
         // Given a host name, the SDK connects to first-bucket.localhost, which not every machine resolves.
-        String line = GuideExamples.line("docs/failover.md", "./weed server -s3", "-ip=m1", "-ip=127.0.0.1",
-                "/data", directory.resolve("data" + number).toString(), "m1:9333,m2:9333,m3:9333", masters);
+        String line = GuideExamples.line(
+                "docs/failover.md",
+                "./weed server -s3",
+                "-ip=m1",
+                "-ip=127.0.0.1",
+                "/data",
+                directory.resolve("data" + number).toString(),
+                "m1:9333,m2:9333,m3:9333",
+                masters);
         List<String> arguments = new ArrayList<>(List.of(line.split(" ")).subList(1, line.split(" ").length));
-        for (int i = 0; i < PORTS.size(); i++) arguments.add(PORTS.get(i) + ports.get(number * PORTS.size() + i).http());
+        for (int i = 0; i < PORTS.size(); i++)
+            arguments.add(PORTS.get(i) + ports.get(number * PORTS.size() + i).http());
         return ManagedProcess.start(WeedLauncher.plan("server" + number, directory.path(), arguments));
     }
 
     private static List<String> keys(S3Client client) {
-        return client.listObjectsV2(request -> request.bucket("first-bucket")).contents().stream().map(S3Object::key).toList();
+        return client.listObjectsV2(request -> request.bucket("first-bucket")).contents().stream()
+                .map(S3Object::key)
+                .toList();
     }
 
     private static String text(S3Client client, String key) {
-        return client.getObjectAsBytes(request -> request.bucket("first-bucket").key(key)).asUtf8String();
+        return client.getObjectAsBytes(request -> request.bucket("first-bucket").key(key))
+                .asUtf8String();
     }
 
     /**
@@ -132,12 +171,24 @@ class S3StartIT {
      */
     @Test
     void miniStartsEverythingAndSecondGatewayServesSameData(TestDirectory directory) throws Exception {
-        try (PortPair master = PortPair.reserve(); PortPair volume = PortPair.reserve(); PortPair filer = PortPair.reserve();
-                PortPair s3 = PortPair.reserve(); PortPair second = PortPair.reserve();
-                ManagedProcess mini = ManagedProcess.start(ProcessPlan.of("mini", installed(directory), List.of(
-                        "./weed", GuideExamples.line("README.md", "./weed ").split(" ")[1], "-ip=127.0.0.1", "-bucket=photos",
-                        "-master.port=" + master.http(),
-                        "-volume.port=" + volume.http(), "-filer.port=" + filer.http(), "-s3.port=" + s3.http()))
+        try (PortPair master = PortPair.reserve();
+                PortPair volume = PortPair.reserve();
+                PortPair filer = PortPair.reserve();
+                PortPair s3 = PortPair.reserve();
+                PortPair second = PortPair.reserve();
+                ManagedProcess mini = ManagedProcess.start(ProcessPlan.of(
+                                "mini",
+                                installed(directory),
+                                List.of(
+                                        "./weed",
+                                        GuideExamples.line("README.md", "./weed ")
+                                                .split(" ")[1],
+                                        "-ip=127.0.0.1",
+                                        "-bucket=photos",
+                                        "-master.port=" + master.http(),
+                                        "-volume.port=" + volume.http(),
+                                        "-filer.port=" + filer.http(),
+                                        "-s3.port=" + s3.http()))
                         .withEnvironment("KELP_AOT", "off"))) {
             String id = printed(mini, KEY_ID);
             try (S3Client client = client(mini, printed(mini, ENDPOINT))) {
@@ -145,11 +196,16 @@ class S3StartIT {
             }
             assertThat(directory.resolve("kelp/data/m" + master.http())).isDirectory();
             mini.awaitLine(Pattern.compile("data +" + directory.resolve("kelp/data")), WeedServer.START_TIMEOUT);
-            try (ManagedProcess gateway = ManagedProcess.start(WeedLauncher.plan("s3", directory.path(), List.of(
-                    "s3", "-ip=127.0.0.1", "-port=" + second.http(), "-filer=127.0.0.1:" + filer.http())))) {
+            try (ManagedProcess gateway = ManagedProcess.start(WeedLauncher.plan(
+                    "s3",
+                    directory.path(),
+                    List.of("s3", "-ip=127.0.0.1", "-port=" + second.http(), "-filer=127.0.0.1:" + filer.http())))) {
                 assertThat(printed(gateway, KEY_ID)).isEqualTo(id);
                 try (S3Client client = client(mini, printed(gateway, ENDPOINT))) {
-                    assertThat(client.getObjectAsBytes(request -> request.bucket("photos").key("k")).asUtf8String()).isEqualTo("content");
+                    assertThat(client.getObjectAsBytes(
+                                            request -> request.bucket("photos").key("k"))
+                                    .asUtf8String())
+                            .isEqualTo("content");
                 }
             }
         }
@@ -158,14 +214,18 @@ class S3StartIT {
     /** Builds and unpacks a release archive, and returns its directory. */
     private static Path installed(TestDirectory directory) throws InterruptedException {
         run(WeedLauncher.plan("package", directory.path(), List.of("package", "-dir=" + directory.path())));
-        run(ProcessPlan.of("tar", directory.path(), List.of("sh", "-c",
-                "rm kelp-*-drivers.tar.gz && tar xf kelp-*.tar.gz && mv kelp-*/ kelp")));
+        run(ProcessPlan.of(
+                "tar",
+                directory.path(),
+                List.of("sh", "-c", "rm kelp-*-drivers.tar.gz && tar xf kelp-*.tar.gz && mv kelp-*/ kelp")));
         return directory.resolve("kelp");
     }
 
     private static void run(ProcessPlan plan) throws InterruptedException {
         try (ManagedProcess process = ManagedProcess.start(plan)) {
-            assertThat(process.awaitExit(WeedServer.START_TIMEOUT)).as(process.log().tail()).isZero();
+            assertThat(process.awaitExit(WeedServer.START_TIMEOUT))
+                    .as(process.log().tail())
+                    .isZero();
         }
     }
 
@@ -177,8 +237,12 @@ class S3StartIT {
     private static S3Client client(ManagedProcess server, String url) throws InterruptedException {
         printed(server, SECRET);
         AwsBasicCredentials key = AwsBasicCredentials.create(lastKey(server), last(server, SECRET));
-        return S3Client.builder().endpointOverride(URI.create(url)).region(Region.US_EAST_1)
-                .credentialsProvider(StaticCredentialsProvider.create(key)).httpClient(UrlConnectionHttpClient.create()).build();
+        return S3Client.builder()
+                .endpointOverride(URI.create(url))
+                .region(Region.US_EAST_1)
+                .credentialsProvider(StaticCredentialsProvider.create(key))
+                .httpClient(UrlConnectionHttpClient.create())
+                .build();
     }
 
     private static String lastKey(ManagedProcess server) {
@@ -191,8 +255,12 @@ class S3StartIT {
      */
     private static String last(ManagedProcess server, String variable) {
         try {
-            return Pattern.compile(variable + "=(\\S+)").matcher(Files.readString(server.plan().log())).results()
-                    .reduce((_, later) -> later).orElseThrow().group(1);
+            return Pattern.compile(variable + "=(\\S+)")
+                    .matcher(Files.readString(server.plan().log()))
+                    .results()
+                    .reduce((_, later) -> later)
+                    .orElseThrow()
+                    .group(1);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

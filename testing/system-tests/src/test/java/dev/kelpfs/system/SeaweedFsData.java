@@ -29,12 +29,14 @@ final class SeaweedFsData {
 
     /** Adds a volume, such as {@code plain/plain_12}. */
     void addVolume(String name) throws IOException {
-        for (String suffix : new String[] {".dat", ".idx", ".vif"}) add("storage/" + name + suffix, Path.of(name).getFileName() + suffix);
+        for (String suffix : new String[] {".dat", ".idx", ".vif"})
+            add("storage/" + name + suffix, Path.of(name).getFileName() + suffix);
     }
 
     /** Adds the state of a master with this port. */
     void addMaster(int port) throws IOException {
-        for (String file : new String[] {"conf", "log", "snapshot/0_4.ss"}) add("cluster/master/" + file, "m" + port + "/" + file);
+        for (String file : new String[] {"conf", "log", "snapshot/0_4.ss"})
+            add("cluster/master/" + file, "m" + port + "/" + file);
     }
 
     /** Adds the metadata of a filer whose files are stored in {@code plain_12}. */
@@ -61,7 +63,9 @@ final class SeaweedFsData {
         for (Map.Entry<Path, byte[]> file : originals.entrySet()) {
             byte[] now = Files.readAllBytes(file.getKey());
             boolean grows = file.getKey().toString().matches(".*\\.(dat|idx)");
-            assertThat(grows ? Arrays.copyOf(now, file.getValue().length) : now).as(file.getKey().toString()).isEqualTo(file.getValue());
+            assertThat(grows ? Arrays.copyOf(now, file.getValue().length) : now)
+                    .as(file.getKey().toString())
+                    .isEqualTo(file.getValue());
         }
         try (Stream<Path> files = Files.list(directory.resolve("filerldb2"))) {
             assertThat(files).as("filer databases").hasSize(8);

@@ -30,12 +30,23 @@ class SeveralFilersKillIT {
     private static final int OPERATIONS = 150;
     private static final String HOST = "127.0.0.1";
 
-    private static ManagedProcess start(TestDirectory directory, HttpFiles http, String master, int number, PortPair ports)
+    private static ManagedProcess start(
+            TestDirectory directory, HttpFiles http, String master, int number, PortPair ports)
             throws InterruptedException {
-        ManagedProcess filer = ManagedProcess.start(WeedLauncher.plan("filer-" + number, directory.path(), List.of(
-                "filer", "-ip=" + HOST, "-master=" + master, "-port=" + ports.http(), "-filerGroup=main",
-                "-defaultStoreDir=" + directory.resolve("names-" + number))));
-        filer.awaitUntil("the filer is healthy", WeedServer.START_TIMEOUT, () -> http.get(HOST + ":" + ports.http() + "/healthz").status() == 200);
+        ManagedProcess filer = ManagedProcess.start(WeedLauncher.plan(
+                "filer-" + number,
+                directory.path(),
+                List.of(
+                        "filer",
+                        "-ip=" + HOST,
+                        "-master=" + master,
+                        "-port=" + ports.http(),
+                        "-filerGroup=main",
+                        "-defaultStoreDir=" + directory.resolve("names-" + number))));
+        filer.awaitUntil(
+                "the filer is healthy",
+                WeedServer.START_TIMEOUT,
+                () -> http.get(HOST + ":" + ports.http() + "/healthz").status() == 200);
         return filer;
     }
 
@@ -44,7 +55,8 @@ class SeveralFilersKillIT {
         Seed seed = Seed.announced("SeveralFilersKillIT");
         List<PortPair> ports = new ArrayList<>();
         List<ManagedProcess> filers = new ArrayList<>();
-        try (HttpFiles http = new HttpFiles(); WeedServer server = new WeedServer(directory, http).start();
+        try (HttpFiles http = new HttpFiles();
+                WeedServer server = new WeedServer(directory, http).start();
                 ExecutorService threads = Executors.newFixedThreadPool(FILERS)) {
             List<FilerTree> trees = new ArrayList<>();
             List<FilerUser> users = new ArrayList<>();
@@ -52,7 +64,8 @@ class SeveralFilersKillIT {
                 ports.add(PortPair.reserve());
                 filers.add(start(directory, http, server.master(), i, ports.get(i)));
                 trees.add(new FilerTree(http, HOST + ":" + ports.get(i).http()));
-                users.add(new FilerUser(trees.get(i), "/user-" + i, seed.derive(i).random()));
+                users.add(
+                        new FilerUser(trees.get(i), "/user-" + i, seed.derive(i).random()));
             }
             AtomicInteger done = new AtomicInteger();
             List<Future<?>> running = new ArrayList<>();
@@ -72,12 +85,22 @@ class SeveralFilersKillIT {
             filers.set(1, start(directory, http, server.master(), 1, ports.get(1)));
 
             for (FilerUser user : users) user.verifyFiles();
-            Await.until("all filers are in sync", Await.MAX_TIMEOUT, () ->
-                    ToolResult.run(directory, "cluster.filers -compare=/", "shell", "-filerGroup=main", "-master=" + server.master())
-                            .code() == 0);
+            Await.until(
+                    "all filers are in sync",
+                    Await.MAX_TIMEOUT,
+                    () -> ToolResult.run(
+                                            directory,
+                                            "cluster.filers -compare=/",
+                                            "shell",
+                                            "-filerGroup=main",
+                                            "-master=" + server.master())
+                                    .code()
+                            == 0);
             for (int i = 0; i < FILERS; i++) {
                 String home = "/user-" + i;
-                assertThat(trees.get((i + 1) % FILERS).all(home)).as(home + " on another filer").isEqualTo(trees.get(i).all(home));
+                assertThat(trees.get((i + 1) % FILERS).all(home))
+                        .as(home + " on another filer")
+                        .isEqualTo(trees.get(i).all(home));
             }
         } finally {
             filers.forEach(ManagedProcess::close);

@@ -31,6 +31,7 @@ class SlowClientsIT {
     private static final long MIB = 1 << 20;
     /** The launcher's limits: 512 MiB each for heap and direct memory, plus the JVM itself. */
     private static final long MAX_RESIDENT_BYTES = 1400 * MIB;
+
     private static final long MAX_BUFFER_BYTES = 480 * MIB;
     private static final long MAX_HEAP_BYTES = 400 * MIB;
     private static final int ROUNDS = 2;
@@ -41,33 +42,47 @@ class SlowClientsIT {
     @EnumSource(SlowClientBehavior.class)
     void slowClientsDoNotDelayOthers(SlowClientBehavior behavior, TestDirectory directory) throws Exception {
         assumeThat(openFiles()).as("open file limit (ulimit -Hn)").isGreaterThan(2 * CLIENTS);
-        try (PortPair metrics = PortPair.reserve(); HttpFiles http = new HttpFiles(TIMEOUT);
+        try (PortPair metrics = PortPair.reserve();
+                HttpFiles http = new HttpFiles(TIMEOUT);
                 WeedServer server = new WeedServer(directory, http, "-metricsPort=" + metrics.http()).start()) {
             String volume = server.volume();
             String stored = http.assign(server.master()).id().toString();
             String large = http.assign(server.master()).id().toString();
             String compressed = http.assign(server.master()).id().toString();
-            String free = Await.value("places", TIMEOUT, () -> http.tryAssign(server.master(), "?count=" + (CLIENTS + 1)))
-                    .id().toString();
-            assertThat(http.post(volume + "/" + stored, "image/png", MEDIUM).status()).isEqualTo(201);
-            assertThat(http.post(volume + "/" + large, "image/png", new Seed(6).bytes(5_000_000)).status()).isEqualTo(201);
+            String free = Await.value(
+                            "places", TIMEOUT, () -> http.tryAssign(server.master(), "?count=" + (CLIENTS + 1)))
+                    .id()
+                    .toString();
+            assertThat(http.post(volume + "/" + stored, "image/png", MEDIUM).status())
+                    .isEqualTo(201);
+            assertThat(http.post(volume + "/" + large, "image/png", new Seed(6).bytes(5_000_000))
+                            .status())
+                    .isEqualTo(201);
             byte[] words = "the same words again and again ".repeat(100_000).getBytes(StandardCharsets.US_ASCII);
-            assertThat(http.post(volume + "/" + compressed, "text/plain", words).status()).isEqualTo(201);
+            assertThat(http.post(volume + "/" + compressed, "text/plain", words).status())
+                    .isEqualTo(201);
 
             String[] address = volume.split(":");
             InetSocketAddress at = new InetSocketAddress(address[0], Integer.parseInt(address[1]));
-            try (SlowClients slow = SlowClients.open(at, CLIENTS, behavior.opening(stored, large, compressed, free), 'x')) {
+            try (SlowClients slow =
+                    SlowClients.open(at, CLIENTS, behavior.opening(stored, large, compressed, free), 'x')) {
                 Await.until("all slow clients are connected", TIMEOUT, () -> slow.started() + slow.ended() >= CLIENTS);
                 for (int i = 0; i < ROUNDS; i++) {
                     FullResponse read = http.get(volume + "/" + stored);
                     assertThat(read.status()).isEqualTo(200);
                     assertThat(read.body()).isEqualTo(MEDIUM);
                     String place = http.assign(server.master()).id().toString();
-                    assertThat(http.post(volume + "/" + place, "image/png", SMALL).status()).isEqualTo(201);
+                    assertThat(http.post(volume + "/" + place, "image/png", SMALL)
+                                    .status())
+                            .isEqualTo(201);
                     assertThat(http.get(volume + "/" + place).body()).isEqualTo(SMALL);
                     // Uploads share a memory budget with the slow clients, and get 503 when it is exhausted.
-                    assertThat(http.post(volume + "/" + place, "image/png", Arrays.copyOf(MEDIUM, 50_000)).status()).isIn(201, 503);
-                    assertThat(http.post(volume + "/" + place, "image/png", MEDIUM).status()).isIn(201, 503);
+                    assertThat(http.post(volume + "/" + place, "image/png", Arrays.copyOf(MEDIUM, 50_000))
+                                    .status())
+                            .isIn(201, 503);
+                    assertThat(http.post(volume + "/" + place, "image/png", MEDIUM)
+                                    .status())
+                            .isIn(201, 503);
                     assertMemoryIsBounded(behavior, http, server, metrics);
                 }
             }
@@ -81,20 +96,23 @@ class SlowClientsIT {
         return limit.equals("unlimited") ? Long.MAX_VALUE : Long.parseLong(limit);
     }
 
-    private static void assertMemoryIsBounded(SlowClientBehavior behavior, HttpFiles http, WeedServer server, PortPair metrics) throws IOException,
-            InterruptedException {
+    private static void assertMemoryIsBounded(
+            SlowClientBehavior behavior, HttpFiles http, WeedServer server, PortPair metrics)
+            throws IOException, InterruptedException {
         String exposition = http.get("127.0.0.1:" + metrics.http() + "/metrics").text();
         long buffers = value(exposition, "kelp_http_buffer_bytes ");
         long heap = value(exposition, "jvm_memory_used_bytes{area=\"heap\"} ");
         long resident = server.process().status().residentBytes();
-        String now = behavior + ": buffers " + buffers / MIB + " MiB, heap " + heap / MIB + " MiB, resident " + resident / MIB + " MiB";
+        String now = behavior + ": buffers " + buffers / MIB + " MiB, heap " + heap / MIB + " MiB, resident "
+                + resident / MIB + " MiB";
         assertThat(buffers).as(now).isLessThan(MAX_BUFFER_BYTES);
         assertThat(heap).as(now).isLessThan(MAX_HEAP_BYTES);
         assertThat(resident).as(now).isLessThan(MAX_RESIDENT_BYTES);
     }
 
     private static long value(String exposition, String name) {
-        Matcher found = Pattern.compile("^" + Pattern.quote(name) + "(\\S+)$", Pattern.MULTILINE).matcher(exposition);
+        Matcher found = Pattern.compile("^" + Pattern.quote(name) + "(\\S+)$", Pattern.MULTILINE)
+                .matcher(exposition);
         assertThat(found.find()).as(name).isTrue();
         return (long) Double.parseDouble(found.group(1));
     }

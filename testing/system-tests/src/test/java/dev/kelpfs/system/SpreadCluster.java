@@ -27,7 +27,8 @@ final class SpreadCluster implements AutoCloseable {
     private static final int MACHINES = 250;
 
     /** Matches the status page states of a volume server that is not connected. */
-    private static final Pattern NOT_CONNECTED = Pattern.compile("presumed|reachable, but|silent|Offline volume servers");
+    private static final Pattern NOT_CONNECTED =
+            Pattern.compile("presumed|reachable, but|silent|Offline volume servers");
 
     private final TestDirectory directory;
     private final HttpFiles http;
@@ -124,7 +125,9 @@ final class SpreadCluster implements AutoCloseable {
     Machine awaitLeader(List<Machine> candidates) throws InterruptedException {
         return Await.value("one of " + candidates + " becomes leader", TIMEOUT, () -> {
             for (Machine master : candidates) {
-                if (status(master).map(status -> status.path("IsLeader").asBoolean(false)).orElse(false)) return Optional.of(master);
+                if (status(master)
+                        .map(status -> status.path("IsLeader").asBoolean(false))
+                        .orElse(false)) return Optional.of(master);
             }
             return Optional.empty();
         });
@@ -145,8 +148,13 @@ final class SpreadCluster implements AutoCloseable {
 
     /** Waits until this master has joined the cluster and knows the leader. */
     void awaitMember(Machine master) throws InterruptedException {
-        Await.until(master + " has joined the cluster", TIMEOUT, () -> status(master).map(status ->
-                !status.path("Leader").asString("").isEmpty() && status.path("WaitsFor").asString("").isEmpty()).orElse(false));
+        Await.until(
+                master + " has joined the cluster",
+                TIMEOUT,
+                () -> status(master)
+                        .map(status -> !status.path("Leader").asString("").isEmpty()
+                                && status.path("WaitsFor").asString("").isEmpty())
+                        .orElse(false));
     }
 
     /**
@@ -157,21 +165,29 @@ final class SpreadCluster implements AutoCloseable {
         for (Machine master : masters) awaitMember(master);
         Await.until("all masters report the same leader", TIMEOUT, () -> {
             List<String> named = new ArrayList<>();
-            for (Machine master : masters) named.add(status(master).map(status -> status.path("Leader").asString("")).orElse(""));
+            for (Machine master : masters)
+                named.add(status(master)
+                        .map(status -> status.path("Leader").asString(""))
+                        .orElse(""));
             return named.stream().distinct().count() == 1;
         });
         for (Machine master : masters) {
             Await.until(master + " lists all volume servers as connected", TIMEOUT, () -> {
                 String page = http.get(master.address() + "/").text();
-                return volumeServers.stream().allMatch(server -> page.contains(server.address())) && !NOT_CONNECTED.matcher(page).find();
+                return volumeServers.stream().allMatch(server -> page.contains(server.address()))
+                        && !NOT_CONNECTED.matcher(page).find();
             });
         }
     }
 
     /** Runs a shell command from outside the simulated machines. */
     ToolResult shell(String line) throws IOException, InterruptedException {
-        return ToolResult.run(directory, line, Map.of("KELP_JAVA_OPTS", network.javaOptionOutside()),
-                "shell", "-master=" + addresses(masters));
+        return ToolResult.run(
+                directory,
+                line,
+                Map.of("KELP_JAVA_OPTS", network.javaOptionOutside()),
+                "shell",
+                "-master=" + addresses(masters));
     }
 
     private static String addresses(List<Machine> machines) {

@@ -46,7 +46,8 @@ class SyncIT {
          * @param more additional arguments
          */
         ManagedProcess run(String name, String[] arguments, String... more) {
-            return ManagedProcess.start(WeedLauncher.plan(name, directory.path(), List.of(arguments)).withArguments(more));
+            return ManagedProcess.start(WeedLauncher.plan(name, directory.path(), List.of(arguments))
+                    .withArguments(more));
         }
 
         /** Returns the arguments of a documented command that takes two filers. */
@@ -57,7 +58,9 @@ class SyncIT {
 
     @Test
     void replicatesChanges(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
-        try (HttpFiles http = new HttpFiles(); Receiver receiver = new Receiver(); PortPair s3 = PortPair.reserve();
+        try (HttpFiles http = new HttpFiles();
+                Receiver receiver = new Receiver();
+                PortPair s3 = PortPair.reserve();
                 ChangesGuide guide = new ChangesGuide(directory);
                 WeedServer a = new WeedServer(first, http, "-filer.encryptVolumeData").withFiler();
                 WeedServer b = new WeedServer(second, http, "-s3", "-s3.port=" + s3.http()).withFiler()) {
@@ -65,7 +68,8 @@ class SyncIT {
             guide.configureWebhook(second);
             a.start();
             b.start();
-            Clusters clusters = new Clusters(directory, a, b, new FilerTree(http, a.filer()), new FilerTree(http, b.filer()));
+            Clusters clusters =
+                    new Clusters(directory, a, b, new FilerTree(http, a.filer()), new FilerTree(http, b.filer()));
             clusters.a.put(Receiver.POISON_PATH, "holds up nobody");
             verifyClusterRestore(clusters);
             verifyTwoWaySync(clusters);
@@ -83,10 +87,12 @@ class SyncIT {
 
     private static void verifyFailingChangeIsDeferred(Clusters clusters) throws Exception {
         Pattern deferred = Pattern.compile(Receiver.POISON_PATH + " failed and will be retried: .* returned 500");
-        clusters.serverA.process().awaitUntil("the failing change is deferred while others are accepted", Await.MAX_TIMEOUT, () -> {
-            clusters.a.put("/told/next", "taken");
-            return clusters.serverA.process().log().find(deferred).isPresent();
-        });
+        clusters.serverA
+                .process()
+                .awaitUntil("the failing change is deferred while others are accepted", Await.MAX_TIMEOUT, () -> {
+                    clusters.a.put("/told/next", "taken");
+                    return clusters.serverA.process().log().find(deferred).isPresent();
+                });
     }
 
     /**
@@ -110,16 +116,19 @@ class SyncIT {
         clusters.a.put("/s/clash", "a file");
         clusters.b.put("/s/clash/below", "in a directory");
         clusters.serverB.process().kill();
-        try (PortPair metrics = PortPair.reserve(); HttpFiles http = new HttpFiles();
+        try (PortPair metrics = PortPair.reserve();
+                HttpFiles http = new HttpFiles();
                 ManagedProcess sync = clusters.run("sync", command, "-metricsPort=" + metrics.http())) {
             clusters.serverB.start();
             awaitInSync(clusters, sync);
             String target = "target=\"" + clusters.b.filer() + "\"";
-            assertThat(http.get("127.0.0.1:" + metrics.http() + "/metrics").text()).containsPattern(
-                    "kelp_sync_applied_total\\{source=\"" + clusters.a.filer() + "\"," + target + "} [1-9]");
+            assertThat(http.get("127.0.0.1:" + metrics.http() + "/metrics").text())
+                    .containsPattern(
+                            "kelp_sync_applied_total\\{source=\"" + clusters.a.filer() + "\"," + target + "} [1-9]");
             assertThat(clusters.a.content("/s/both")).isEqualTo("later");
             assertThat(clusters.a.content("/s/clash/below")).isEqualTo("in a directory");
-            assertThat(sync.log().find(Pattern.compile("failed to store the offset"))).isEmpty();
+            assertThat(sync.log().find(Pattern.compile("failed to store the offset")))
+                    .isEmpty();
             sync.awaitLine(Pattern.compile(lost + " failed and will be retried: "), Await.MAX_TIMEOUT);
             clusters.a.delete(lost);
         }
@@ -134,7 +143,11 @@ class SyncIT {
         clusters.a.put(directory + "/file", "lost");
         Matcher chunk = Pattern.compile("\"file_id\":\"([^\"]+)\"").matcher(clusters.a.details(directory));
         assertThat(chunk.find()).isTrue();
-        assertThat(clusters.a.http().delete(clusters.serverA.volume() + "/" + chunk.group(1)).status()).isEqualTo(202);
+        assertThat(clusters.a
+                        .http()
+                        .delete(clusters.serverA.volume() + "/" + chunk.group(1))
+                        .status())
+                .isEqualTo(202);
         // Until the vacuum, deleted data can still be read on request.
         FullResponse vacuumed = clusters.a.http().get(clusters.serverA.master() + "/vol/vacuum?garbageThreshold=0");
         assertThat(vacuumed.status()).as(vacuumed.toString()).isEqualTo(200);
@@ -150,13 +163,30 @@ class SyncIT {
         clusters.a.delete("/saved/gone");
         Path backup = Files.createDirectory(clusters.directory.resolve("cluster"));
         for (int run = 0; run < 2; run++) {
-            ToolResult saved = ToolResult.run(clusters.directory, "", GuideExamples.arguments(BACKUP, "cluster.backup",
-                    "localhost:9333", clusters.serverA.master(), FILER, clusters.a.filer(), "/backup", backup.toString()));
+            ToolResult saved = ToolResult.run(
+                    clusters.directory,
+                    "",
+                    GuideExamples.arguments(
+                            BACKUP,
+                            "cluster.backup",
+                            "localhost:9333",
+                            clusters.serverA.master(),
+                            FILER,
+                            clusters.a.filer(),
+                            "/backup",
+                            backup.toString()));
             assertThat(saved.code()).as(saved.toString()).isZero();
             clusters.a.put("/saved/second", "for the second run");
         }
-        String[] restore = GuideExamples.arguments(BACKUP, "cluster.restore",
-                "localhost:9333", clusters.serverB.master(), FILER, clusters.b.filer(), "/backup", backup.toString());
+        String[] restore = GuideExamples.arguments(
+                BACKUP,
+                "cluster.restore",
+                "localhost:9333",
+                clusters.serverB.master(),
+                FILER,
+                clusters.b.filer(),
+                "/backup",
+                backup.toString());
         ToolResult restored = ToolResult.run(clusters.directory, "", restore);
         assertThat(restored.code()).as(restored.toString()).isZero();
         assertThat(clusters.b.all("/saved")).isEqualTo(clusters.a.all("/saved"));
@@ -181,15 +211,36 @@ class SyncIT {
         clusters.a.put("/repair/made-again-on-b", "");
         clusters.a.delete("/repair/made-again-on-b");
         clusters.b.put("/repair/made-again-on-b", "");
-        ToolResult repaired = ToolResult.run(clusters.directory, "", "filer.sync.verify", "-a=" + clusters.a.filer(),
-                "-b=" + clusters.b.filer(), "-a.path=/repair", "-b.path=/repair", "-repair");
+        ToolResult repaired = ToolResult.run(
+                clusters.directory,
+                "",
+                "filer.sync.verify",
+                "-a=" + clusters.a.filer(),
+                "-b=" + clusters.b.filer(),
+                "-a.path=/repair",
+                "-b.path=/repair",
+                "-repair");
         assertThat(repaired.code()).as(repaired.toString()).isZero();
-        assertThat(clusters.a.all("/repair")).isEqualTo(clusters.b.all("/repair")).isEqualTo(Map.of(
-                "/repair/only-a", "1", "/repair/only-b", "", "/repair/only-b/below", "2", "/repair/both", "later",
-                "/repair/made-again-on-b", ""));
+        assertThat(clusters.a.all("/repair"))
+                .isEqualTo(clusters.b.all("/repair"))
+                .isEqualTo(Map.of(
+                        "/repair/only-a",
+                        "1",
+                        "/repair/only-b",
+                        "",
+                        "/repair/only-b/below",
+                        "2",
+                        "/repair/both",
+                        "later",
+                        "/repair/made-again-on-b",
+                        ""));
         String[] below = {"-a.path=/repair", "-b.path=/repair"};
-        ToolResult verified = ToolResult.run(clusters.directory, "",
-                Stream.of(clusters.both("filer.sync.verify"), below).flatMap(Stream::of).toArray(String[]::new));
+        ToolResult verified = ToolResult.run(
+                clusters.directory,
+                "",
+                Stream.of(clusters.both("filer.sync.verify"), below)
+                        .flatMap(Stream::of)
+                        .toArray(String[]::new));
         assertThat(verified.code()).as(verified.toString()).isZero();
     }
 
@@ -201,23 +252,45 @@ class SyncIT {
         clusters.a.put("/from/late", "2");
         clusters.a.put("/from/deleted", "3");
         clusters.b.put("/to/own", "4");
-        try (ManagedProcess sync = clusters.run("one-way", clusters.both("filer.sync -a"),
-                "-isActivePassive", "-a.filerProxy", "-b.filerProxy", "-a.path=/from", "-b.path=/to", "-a.fromTsMs=" + start)) {
-            sync.awaitUntil("the later files are replicated", Await.MAX_TIMEOUT, () -> clusters.b.content("/to/deleted").equals("3"));
+        try (ManagedProcess sync = clusters.run(
+                "one-way",
+                clusters.both("filer.sync -a"),
+                "-isActivePassive",
+                "-a.filerProxy",
+                "-b.filerProxy",
+                "-a.path=/from",
+                "-b.path=/to",
+                "-a.fromTsMs=" + start)) {
+            sync.awaitUntil(
+                    "the later files are replicated",
+                    Await.MAX_TIMEOUT,
+                    () -> clusters.b.content("/to/deleted").equals("3"));
             clusters.a.delete("/from/deleted");
-            sync.awaitUntil("the later changes are replicated", Await.MAX_TIMEOUT,
+            sync.awaitUntil(
+                    "the later changes are replicated",
+                    Await.MAX_TIMEOUT,
                     () -> clusters.b.all("/to").equals(Map.of("/to/late", "2", "/to/own", "4")));
             // Pause the sync the way the console does.
             String copy = "/topics/.system/kelp/copies/" + clusters.b.filer().replace(':', '_') + "_from";
             clusters.a.put(copy + ".wanted", "{\"paused\": true}");
-            sync.awaitUntil("the sync pauses", Await.MAX_TIMEOUT, () -> clusters.a.content(copy + ".json").contains("\"paused\":true"));
+            sync.awaitUntil(
+                    "the sync pauses",
+                    Await.MAX_TIMEOUT,
+                    () -> clusters.a.content(copy + ".json").contains("\"paused\":true"));
             clusters.a.put("/from/paused", "5");
-            sync.awaitUntil("the change is pending", Await.MAX_TIMEOUT, () -> clusters.a.content(copy + ".json").contains("\"pending\":1"));
+            sync.awaitUntil(
+                    "the change is pending",
+                    Await.MAX_TIMEOUT,
+                    () -> clusters.a.content(copy + ".json").contains("\"pending\":1"));
             assertThat(clusters.b.all("/to")).hasSize(2);
             clusters.a.put(copy + ".wanted", "{\"paused\": false}");
-            sync.awaitUntil("the sync resumes", Await.MAX_TIMEOUT, () -> clusters.b.content("/to/paused").equals("5"));
+            sync.awaitUntil(
+                    "the sync resumes",
+                    Await.MAX_TIMEOUT,
+                    () -> clusters.b.content("/to/paused").equals("5"));
         }
-        assertThat(clusters.a.all("/from")).isEqualTo(Map.of("/from/early", "1", "/from/late", "2", "/from/paused", "5"));
+        assertThat(clusters.a.all("/from"))
+                .isEqualTo(Map.of("/from/early", "1", "/from/late", "2", "/from/paused", "5"));
     }
 
     private static void change(FilerTree tree, SplittableRandom random, String content) throws Exception {
@@ -238,20 +311,27 @@ class SyncIT {
 
     private static void verifyLocalBackupAndRestore(Clusters clusters) throws Exception {
         Path backup = clusters.directory.resolve("backup");
-        Files.writeString(clusters.directory.resolve("replication.toml"),
+        Files.writeString(
+                clusters.directory.resolve("replication.toml"),
                 "[sink.local]\nenabled = true\ndirectory = \"" + backup + "\"\n");
         Map<String, String> before = clusters.a.all("/s");
         String[] command = GuideExamples.arguments(BACKUP, "filer.backup", FILER, clusters.a.filer());
         try (ManagedProcess saving = clusters.run("backup", command, "-filerPath=/s")) {
             saving.awaitUntil("the files are in the backup", Await.MAX_TIMEOUT, () -> count(backup) == count(before));
             clusters.a.put("/s/new", "made while the backup runs");
-            saving.awaitUntil("the new file is in the backup", Await.MAX_TIMEOUT, () -> Files.exists(backup.resolve("new")));
+            saving.awaitUntil(
+                    "the new file is in the backup", Await.MAX_TIMEOUT, () -> Files.exists(backup.resolve("new")));
         }
         clusters.a.delete("/s");
-        ToolResult restored = ToolResult.run(clusters.directory, "", GuideExamples.arguments(
-                BACKUP, "filer.copy", "/backup", backup.toString(), FILER + "/", clusters.a.filer() + "/s/"));
+        ToolResult restored = ToolResult.run(
+                clusters.directory,
+                "",
+                GuideExamples.arguments(
+                        BACKUP, "filer.copy", "/backup", backup.toString(), FILER + "/", clusters.a.filer() + "/s/"));
         assertThat(restored.code()).as(restored.err()).isZero();
-        assertThat(clusters.a.all("/s")).containsAllEntriesOf(before).containsEntry("/s/new", "made while the backup runs");
+        assertThat(clusters.a.all("/s"))
+                .containsAllEntriesOf(before)
+                .containsEntry("/s/new", "made while the backup runs");
     }
 
     /** Corrupts a file's key, as if its metadata and data were from different points in time. */
@@ -261,7 +341,10 @@ class SyncIT {
             byte[] key = entry.getChunks(0).getCipherKey().toByteArray();
             key[0]++;
             entry.getChunksBuilder(0).setCipherKey(ByteString.copyFrom(key));
-            filer.update(UpdateEntryRequest.newBuilder().setDirectory(path.substring(0, path.lastIndexOf('/'))).setEntry(entry).build());
+            filer.update(UpdateEntryRequest.newBuilder()
+                    .setDirectory(path.substring(0, path.lastIndexOf('/')))
+                    .setEntry(entry)
+                    .build());
         }
     }
 
@@ -277,7 +360,8 @@ class SyncIT {
                 directory = "/kelp"
                 aws_access_key_id = "%s"
                 aws_secret_access_key = "%s"
-                """.formatted(printed(clusters.serverB, "AWS_ENDPOINT_URL"), printed(clusters.serverB, "AWS_ACCESS_KEY_ID"), secret);
+                """.formatted(
+                printed(clusters.serverB, "AWS_ENDPOINT_URL"), printed(clusters.serverB, "AWS_ACCESS_KEY_ID"), secret);
         clusters.b.put("/buckets/backup/other", "stays");
         clusters.a.put("/kept/dir/first", "1");
         clusters.a.put("/kept/shut", "encrypted with another key");
@@ -291,21 +375,34 @@ class SyncIT {
 
         Files.writeString(settings, validSettings);
         try (ManagedProcess saving = clusters.run("backup-s3", command, "-filerPath=/kept")) {
-            saving.awaitUntil("the file is in the bucket", Await.MAX_TIMEOUT,
+            saving.awaitUntil(
+                    "the file is in the bucket",
+                    Await.MAX_TIMEOUT,
                     () -> clusters.b.content("/buckets/backup/kelp/dir/first").equals("1"));
-            saving.awaitUntil("the decryption failure is logged", Await.MAX_TIMEOUT,
-                    () -> saving.log().find(Pattern.compile("/kept/shut failed and will be retried: .*")).isPresent());
+            saving.awaitUntil(
+                    "the decryption failure is logged",
+                    Await.MAX_TIMEOUT,
+                    () -> saving.log()
+                            .find(Pattern.compile("/kept/shut failed and will be retried: .*"))
+                            .isPresent());
             assertThat(clusters.b.content("/buckets/backup/kelp/shut")).isEmpty();
             clusters.a.put("/kept/next", "2");
             clusters.a.delete("/kept/dir/first");
-            saving.awaitUntil("the bucket catches up", Await.MAX_TIMEOUT, () -> clusters.b.content("/buckets/backup/kelp/next").equals("2")
-                    && clusters.b.content("/buckets/backup/kelp/dir/first").isEmpty());
+            saving.awaitUntil(
+                    "the bucket catches up",
+                    Await.MAX_TIMEOUT,
+                    () -> clusters.b.content("/buckets/backup/kelp/next").equals("2")
+                            && clusters.b
+                                    .content("/buckets/backup/kelp/dir/first")
+                                    .isEmpty());
         }
         assertThat(clusters.b.content("/buckets/backup/other")).isEqualTo("stays");
     }
 
     private static long count(Path directory) throws Exception {
-        return LiveDirectory.files(directory).stream().filter(file -> !file.getFileName().toString().startsWith(".")).count();
+        return LiveDirectory.files(directory).stream()
+                .filter(file -> !file.getFileName().toString().startsWith("."))
+                .count();
     }
 
     private static long count(Map<String, String> tree) {
@@ -317,38 +414,58 @@ class SyncIT {
         String key = printed(clusters.serverB, "AWS_ACCESS_KEY_ID");
         String secret = printed(clusters.serverB, "AWS_SECRET_ACCESS_KEY");
         clusters.b.put("/buckets/photos/dir/far.txt", "never seen here");
-        String configure = GuideExamples.line(DRIVE, "remote.configure -name=cloud1", "access_key=…", "access_key=" + key,
-                "secret_key=…", "secret_key=" + secret, "https://s3.example.com", printed(clusters.serverB, "AWS_ENDPOINT_URL"));
+        String configure = GuideExamples.line(
+                DRIVE,
+                "remote.configure -name=cloud1",
+                "access_key=…",
+                "access_key=" + key,
+                "secret_key=…",
+                "secret_key=" + secret,
+                "https://s3.example.com",
+                printed(clusters.serverB, "AWS_ENDPOINT_URL"));
         String mount = GuideExamples.line(DRIVE, "remote.mount -dir", "/buckets/photos", "/near");
-        ToolResult mounted = ToolResult.run(clusters.directory, configure + "\nremote.configure\n" + mount,
-                "shell", "-master=" + clusters.serverA.master());
+        ToolResult mounted = ToolResult.run(
+                clusters.directory,
+                configure + "\nremote.configure\n" + mount,
+                "shell",
+                "-master=" + clusters.serverA.master());
         assertThat(mounted.code()).as(mounted.err()).isZero();
         assertThat(mounted.out()).contains("1 created").doesNotContain(secret, key);
-        ToolResult read = ToolResult.run(clusters.directory, "", "filer.cat", "http://" + clusters.a.filer() + "/near/dir/far.txt");
+        ToolResult read = ToolResult.run(
+                clusters.directory, "", "filer.cat", "http://" + clusters.a.filer() + "/near/dir/far.txt");
         assertThat(read.out()).as(read.err()).isEqualTo("never seen here");
         assertThat(clusters.a.content("/near/dir/far.txt")).isEqualTo("never seen here");
 
-        String[] writeBack = GuideExamples.arguments(DRIVE, "filer.remote.sync", FILER, clusters.a.filer(), "/buckets/photos", "/near");
+        String[] writeBack = GuideExamples.arguments(
+                DRIVE, "filer.remote.sync", FILER, clusters.a.filer(), "/buckets/photos", "/near");
         try (ManagedProcess writing = clusters.run("write-back", writeBack)) {
             clusters.a.put("/near/made-here.txt", "for the cloud");
             assertThat(clusters.a.move("/near/dir/far.txt", "/near/moved.txt")).isTrue();
-            writing.awaitUntil("both changes reach the bucket", Await.MAX_TIMEOUT, () ->
-                    clusters.b.content("/buckets/photos/made-here.txt").equals("for the cloud")
+            writing.awaitUntil(
+                    "both changes reach the bucket",
+                    Await.MAX_TIMEOUT,
+                    () -> clusters.b.content("/buckets/photos/made-here.txt").equals("for the cloud")
                             && clusters.b.content("/buckets/photos/moved.txt").equals("never seen here")
                             && clusters.b.content("/buckets/photos/dir/far.txt").isEmpty());
         }
         assertThat(clusters.a.content("/near/moved.txt")).isEqualTo("never seen here");
         String[] command = GuideExamples.arguments(DRIVE, "filer.remote.gateway", FILER, clusters.a.filer());
-        try (ManagedProcess gateway = clusters.run("gateway", command, "-createBucketWithRandomSuffix=false", "-o=json")) {
+        try (ManagedProcess gateway =
+                clusters.run("gateway", command, "-createBucketWithRandomSuffix=false", "-o=json")) {
             gateway.awaitLine(Pattern.compile("\"target\":\"remote buckets\""), Await.MAX_TIMEOUT);
             clusters.a.put("/buckets/fresh/dir/f.txt", "in a new bucket");
-            gateway.awaitUntil("the new bucket is created remotely", Await.MAX_TIMEOUT,
+            gateway.awaitUntil(
+                    "the new bucket is created remotely",
+                    Await.MAX_TIMEOUT,
                     () -> clusters.b.content("/buckets/fresh/dir/f.txt").equals("in a new bucket"));
-            gateway.awaitUntil("the file records its remote object", Await.MAX_TIMEOUT,
+            gateway.awaitUntil(
+                    "the file records its remote object",
+                    Await.MAX_TIMEOUT,
                     () -> clusters.a.details("/buckets/fresh/dir").contains("kelp.remote-object"));
             clusters.a.delete("/buckets/fresh");
             clusters.a.put("/buckets/fresh/dir/f.txt", "in another bucket of that name");
-            gateway.awaitLine(Pattern.compile("\"reason\":\"bucket fresh on cloud1 already contains objects"), Await.MAX_TIMEOUT);
+            gateway.awaitLine(
+                    Pattern.compile("\"reason\":\"bucket fresh on cloud1 already contains objects"), Await.MAX_TIMEOUT);
             assertThat(clusters.b.content("/buckets/fresh/dir/f.txt")).isEqualTo("in a new bucket");
         }
     }

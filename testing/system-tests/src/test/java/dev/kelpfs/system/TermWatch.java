@@ -39,6 +39,7 @@ final class TermWatch implements AutoCloseable {
     private final RpcChannels channels = new RpcChannels(rpc);
     /** Masters with a request in flight, so that a hung master does not block the others. */
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
+
     private final Map<Long, String> assigners = new ConcurrentHashMap<>();
 
     /**
@@ -47,7 +48,11 @@ final class TermWatch implements AutoCloseable {
      * @param assigned receives the assigned ids
      * @param violations receives a message when two masters assign ids in the same term
      */
-    TermWatch(HttpFiles http, Supplier<List<String>> masters, Consumer<HttpFiles.Assignment> assigned, Consumer<String> violations) {
+    TermWatch(
+            HttpFiles http,
+            Supplier<List<String>> masters,
+            Consumer<HttpFiles.Assignment> assigned,
+            Consumer<String> violations) {
         this.http = http;
         this.masters = masters;
         this.assigned = assigned;
@@ -99,7 +104,8 @@ final class TermWatch implements AutoCloseable {
                     .withDeadlineAfter(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .watchLeader(WatchLeaderRequest.getDefaultInstance())
                     .next();
-            boolean isLeader = !view.getLeader().isEmpty() && ServerAddress.parse(view.getLeader()).http().equals(master);
+            boolean isLeader = !view.getLeader().isEmpty()
+                    && ServerAddress.parse(view.getLeader()).http().equals(master);
             return isLeader ? Optional.of(view.getTerm()) : Optional.empty();
         } finally {
             call.detach(before);

@@ -35,15 +35,35 @@ class ThreeServersIT {
     @BeforeEach
     void start(TestDirectory directory) throws Exception {
         for (int i = 0; i <= SERVERS; i++) ports.add(PortPair.reserve());
-        processes.add(ManagedProcess.start(WeedLauncher.plan("master", directory.path(), List.of(
-                "master", "-ip=" + HOST, "-port=" + ports.getFirst().http(), "-mdir=" + directory.resolve("mdir"),
-                "-volumeSizeLimitMB=64"))));
+        processes.add(ManagedProcess.start(WeedLauncher.plan(
+                "master",
+                directory.path(),
+                List.of(
+                        "master",
+                        "-ip=" + HOST,
+                        "-port=" + ports.getFirst().http(),
+                        "-mdir=" + directory.resolve("mdir"),
+                        "-volumeSizeLimitMB=64"))));
         for (int i = 1; i <= SERVERS; i++) {
-            processes.add(ManagedProcess.start(WeedLauncher.plan("volume" + i, directory.path(), List.of(
-                    "volume", "-ip=" + HOST, "-port=" + ports.get(i).http(), "-dir=" + directory.resolve("data" + i),
-                    "-mserver=" + server(0), "-rack=r" + (i == SERVERS ? 2 : 1), "-max=50", "-preStopSeconds=0"))));
+            processes.add(ManagedProcess.start(WeedLauncher.plan(
+                    "volume" + i,
+                    directory.path(),
+                    List.of(
+                            "volume",
+                            "-ip=" + HOST,
+                            "-port=" + ports.get(i).http(),
+                            "-dir=" + directory.resolve("data" + i),
+                            "-mserver=" + server(0),
+                            "-rack=r" + (i == SERVERS ? 2 : 1),
+                            "-max=50",
+                            "-preStopSeconds=0"))));
         }
-        processes.getFirst().awaitUntil("all three servers are registered", TIMEOUT, () -> servers().size() == SERVERS);
+        processes
+                .getFirst()
+                .awaitUntil(
+                        "all three servers are registered",
+                        TIMEOUT,
+                        () -> servers().size() == SERVERS);
     }
 
     @AfterEach
@@ -63,17 +83,24 @@ class ThreeServersIT {
     }
 
     private void verifyReplicaPlacement() throws Exception {
-        assertThat(http.get(server(0) + "/vol/grow?replication=010&collection=spread&count=6").status()).isEqualTo(200);
-        Await.until("all replicas in the collection exist", TIMEOUT, () -> replicasOf("spread").size() == 12);
+        assertThat(http.get(server(0) + "/vol/grow?replication=010&collection=spread&count=6")
+                        .status())
+                .isEqualTo(200);
+        Await.until(
+                "all replicas in the collection exist",
+                TIMEOUT,
+                () -> replicasOf("spread").size() == 12);
         for (List<String> racks : racksByVolume("spread")) assertThat(racks).containsExactlyInAnyOrder("r1", "r2");
         FullResponse impossible = http.get(server(0) + "/dir/assign?replication=100");
         assertThat(impossible.status()).isEqualTo(406);
-        assertThat(impossible.text()).contains("replication 100 needs 2 data centers, 1 is known; start a volume server with -dataCenter");
+        assertThat(impossible.text())
+                .contains("replication 100 needs 2 data centers, 1 is known; start a volume server with -dataCenter");
     }
 
     private void verifySubmitAndRedirect() throws Exception {
         byte[] content = new Seed(11).bytes(300_000);
-        FullResponse submitted = http.postForm(server(0) + "/submit", "p\u00e4per.bin", "application/octet-stream", content);
+        FullResponse submitted =
+                http.postForm(server(0) + "/submit", "p\u00e4per.bin", "application/octet-stream", content);
         assertThat(submitted.status()).as(submitted.toString()).isEqualTo(201);
         assertThat(submitted.json().get("fileName").asString()).isEqualTo("p\u00e4per.bin");
         assertThat(submitted.json().get("size").asLong()).isEqualTo(content.length);
@@ -82,7 +109,8 @@ class ThreeServersIT {
         assertThat(redirect.status()).isEqualTo(308);
         FullResponse file = http.get(redirect.header("Location").substring("http://".length()));
         assertThat(file.body()).isEqualTo(content);
-        assertThat(file.header("ETag")).isEqualTo("\"" + submitted.json().get("eTag").asString() + "\"");
+        assertThat(file.header("ETag"))
+                .isEqualTo("\"" + submitted.json().get("eTag").asString() + "\"");
         assertThat(http.get(submitted.json().get("fileUrl").asString()).body()).isEqualTo(content);
     }
 
@@ -91,28 +119,40 @@ class ThreeServersIT {
         String url = url(fid);
         assertThat(http.get(url).status()).isEqualTo(200);
         assertThat(http.get(server(0) + "/col/delete").status()).isEqualTo(400);
-        assertThat(http.get(server(0) + "/col/delete?collection=doomed").status()).isEqualTo(204);
+        assertThat(http.get(server(0) + "/col/delete?collection=doomed").status())
+                .isEqualTo(204);
         assertThat(http.get(url).status()).isEqualTo(404);
         // A late heartbeat from before the deletion may report the volumes again.
-        Await.until("the master lists no volumes for the collection", TIMEOUT, () -> replicasOf("doomed").isEmpty());
-        Await.until("the collection is unknown", TIMEOUT, () -> http.get(server(0) + "/col/delete?collection=doomed").status() == 400);
+        Await.until(
+                "the master lists no volumes for the collection",
+                TIMEOUT,
+                () -> replicasOf("doomed").isEmpty());
+        Await.until(
+                "the collection is unknown",
+                TIMEOUT,
+                () -> http.get(server(0) + "/col/delete?collection=doomed").status() == 400);
     }
 
     private void verifyVacuumReclaimsSpace() throws Exception {
         byte[] content = new Seed(13).bytes(100_000);
         List<String> fids = new ArrayList<>();
         for (int i = 0; i < 30; i++) fids.add(submit("?collection=dirty", content));
-        for (String fid : fids.subList(0, 25)) assertThat(http.delete(url(fid)).status()).isEqualTo(202);
-        Await.until("the master learns of the garbage", TIMEOUT, () -> sizes("dirty", "DeletedByteCount") > 0
-                && sizes("dirty", "DeleteCount") == 25);
+        for (String fid : fids.subList(0, 25))
+            assertThat(http.delete(url(fid)).status()).isEqualTo(202);
+        Await.until(
+                "the master learns of the garbage",
+                TIMEOUT,
+                () -> sizes("dirty", "DeletedByteCount") > 0 && sizes("dirty", "DeleteCount") == 25);
         long before = sizes("dirty", "Size");
         FullResponse vacuumed = http.get(server(0) + "/vol/vacuum?garbageThreshold=0.01");
         assertThat(vacuumed.status()).as(vacuumed.toString()).isEqualTo(200);
         // A late heartbeat may still report the old size.
         Await.until("the space is reclaimed", TIMEOUT, () -> sizes("dirty", "Size") < before / 3);
         Await.until("heartbeats report no garbage", TIMEOUT, () -> sizes("dirty", "DeleteCount") == 0);
-        for (String fid : fids.subList(25, 30)) assertThat(http.get(url(fid)).body()).isEqualTo(content);
-        for (String fid : fids.subList(0, 25)) assertThat(http.get(url(fid)).status()).isEqualTo(404);
+        for (String fid : fids.subList(25, 30))
+            assertThat(http.get(url(fid)).body()).isEqualTo(content);
+        for (String fid : fids.subList(0, 25))
+            assertThat(http.get(url(fid)).status()).isEqualTo(404);
     }
 
     private void verifyHungServerDoesNotBlockAssigns() throws Exception {
@@ -139,13 +179,20 @@ class ThreeServersIT {
     }
 
     private String url(String fid) throws Exception {
-        return http.get(server(0) + "/dir/lookup?volumeId=" + fid).json().get("locations").get(0).get("url").asString() + "/" + fid;
+        return http.get(server(0) + "/dir/lookup?volumeId=" + fid)
+                        .json()
+                        .get("locations")
+                        .get(0)
+                        .get("url")
+                        .asString() + "/" + fid;
     }
 
     private Set<String> servers() throws Exception {
         Set<String> urls = new HashSet<>();
-        for (JsonNode center : http.get(server(0) + "/dir/status").json().path("Topology").path("DataCenters")) {
-            for (JsonNode rack : center.get("Racks")) rack.get("DataNodes").forEach(node -> urls.add(node.get("Url").asString()));
+        for (JsonNode center :
+                http.get(server(0) + "/dir/status").json().path("Topology").path("DataCenters")) {
+            for (JsonNode rack : center.get("Racks"))
+                rack.get("DataNodes").forEach(node -> urls.add(node.get("Url").asString()));
         }
         return urls;
     }
@@ -154,23 +201,34 @@ class ThreeServersIT {
 
     private List<Replica> replicasOf(String collection) throws Exception {
         List<Replica> replicas = new ArrayList<>();
-        JsonNode centers = http.get(server(0) + "/vol/status").json().path("Volumes").path("DataCenters");
-        centers.forEach(center -> center.properties().forEach(rack -> rack.getValue().forEach(node -> node.forEach(volume -> {
-            if (volume.get("Collection").asString().equals(collection)) {
-                replicas.add(new Replica(volume.get("Id").asLong(), rack.getKey(), volume));
-            }
-        }))));
+        JsonNode centers =
+                http.get(server(0) + "/vol/status").json().path("Volumes").path("DataCenters");
+        centers.forEach(center -> center.properties()
+                .forEach(rack -> rack.getValue()
+                        .forEach(node -> node.forEach(volume -> {
+                            if (volume.get("Collection").asString().equals(collection)) {
+                                replicas.add(new Replica(volume.get("Id").asLong(), rack.getKey(), volume));
+                            }
+                        }))));
         return replicas;
     }
 
     private List<List<String>> racksByVolume(String collection) throws Exception {
         List<Replica> replicas = replicasOf(collection);
-        return replicas.stream().map(Replica::volume).distinct()
-                .map(id -> replicas.stream().filter(replica -> replica.volume == id).map(Replica::rack).toList()).toList();
+        return replicas.stream()
+                .map(Replica::volume)
+                .distinct()
+                .map(id -> replicas.stream()
+                        .filter(replica -> replica.volume == id)
+                        .map(Replica::rack)
+                        .toList())
+                .toList();
     }
 
     private long sizes(String collection, String member) throws Exception {
-        return replicasOf(collection).stream().mapToLong(replica -> replica.info.get(member).asLong()).sum();
+        return replicasOf(collection).stream()
+                .mapToLong(replica -> replica.info.get(member).asLong())
+                .sum();
     }
 
     private String server(int index) {

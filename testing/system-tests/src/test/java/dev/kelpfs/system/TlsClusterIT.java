@@ -44,6 +44,7 @@ class TlsClusterIT {
     private static final String ABSENT = "/999999,0163703712345678";
     /** Matches an ignored-signal mask whose lowest bit, for SIGHUP, is set. */
     private static final Pattern IGNORED_HUP = Pattern.compile("(?m)^SigIgn:\\s*[0-9a-f]*[13579bdf]$");
+
     private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
     private static final String SETTINGS = """
             [guard]
@@ -92,33 +93,75 @@ class TlsClusterIT {
         ClientOptions options = plain.withTls(ClientTls.of(authority.certificate(), own.certificate(), own.key()));
         byte[] content = new Seed(21).bytes(100_000);
 
-        try (ManagedProcess master = start(directory, "master", "master", "-port=" + ports.get(0).http(), "-mdir=mdir");
+        try (ManagedProcess master = start(
+                        directory, "master", "master", "-port=" + ports.get(0).http(), "-mdir=mdir");
                 ManagedProcess first = startVolume(directory, 1);
                 ManagedProcess second = startVolume(directory, 2);
                 KelpClient kelp = KelpClient.connect(options.withRetryTimeout(Duration.ofSeconds(1)))) {
             StoredFile stored = Await.value("a replicated file is stored", TIMEOUT, () -> tryPut(kelp, content));
             for (int server = 1; server <= 2; server++) {
                 String url = address(server) + "/" + stored.id();
-                assertThat(curl(directory, "https://" + url, "--cacert", "ca.crt", "--cert", "client.crt", "--key", "client.key"))
-                        .as("replica on server %d", server).isEqualTo("0 200 100000");
-                assertThat(curl(directory, "https://" + url, "--cacert", "ca.crt")).as("without a certificate").doesNotStartWith("0 ");
-                assertThat(curl(directory, "http://" + url)).as("over plain HTTP").startsWith("0 400 ");
+                assertThat(curl(
+                                directory,
+                                "https://" + url,
+                                "--cacert",
+                                "ca.crt",
+                                "--cert",
+                                "client.crt",
+                                "--key",
+                                "client.key"))
+                        .as("replica on server %d", server)
+                        .isEqualTo("0 200 100000");
+                assertThat(curl(directory, "https://" + url, "--cacert", "ca.crt"))
+                        .as("without a certificate")
+                        .doesNotStartWith("0 ");
+                assertThat(curl(directory, "http://" + url))
+                        .as("over plain HTTP")
+                        .startsWith("0 400 ");
             }
             String assign = "https://" + address(0) + "/dir/assign";
-            assertThat(curl(directory, assign, "--cacert", "ca.crt")).as("the master does not require client certificates").startsWith("0 200 ");
+            assertThat(curl(directory, assign, "--cacert", "ca.crt"))
+                    .as("the master does not require client certificates")
+                    .startsWith("0 200 ");
             try (KelpClient unauthenticated = KelpClient.connect(plain.withRetryTimeout(Duration.ZERO))) {
                 assertThatThrownBy(unauthenticated::settings).isInstanceOf(KelpException.class);
             }
 
             write(directory, "10.9.8.7");
             List.of(master, first, second).forEach(process -> process.signal(Signal.HUP));
-            master.awaitUntil("the master applies the new white list", TIMEOUT,
+            master.awaitUntil(
+                    "the master applies the new white list",
+                    TIMEOUT,
                     () -> curl(directory, assign, "--cacert", "ca.crt").startsWith("0 401 "));
-            first.awaitUntil("the volume server applies the new white list", TIMEOUT, () -> curl(directory, "https://" + address(1) + ABSENT,
-                    "--cacert", "ca.crt", "--cert", "client.crt", "--key", "client.key", "-X", "DELETE").startsWith("0 401 "));
-            assertThat(curl(directory, "https://" + address(1) + "/" + stored.id(), "--cacert", "ca.crt", "--cert", "client.crt", "--key",
-                    "client.key")).as("file reads are unrestricted").isEqualTo("0 200 100000");
-            assertThatThrownBy(kelp::settings).as("gRPC uses the same white list").hasMessageContaining("white list");
+            first.awaitUntil(
+                    "the volume server applies the new white list",
+                    TIMEOUT,
+                    () -> curl(
+                                    directory,
+                                    "https://" + address(1) + ABSENT,
+                                    "--cacert",
+                                    "ca.crt",
+                                    "--cert",
+                                    "client.crt",
+                                    "--key",
+                                    "client.key",
+                                    "-X",
+                                    "DELETE")
+                            .startsWith("0 401 "));
+            assertThat(curl(
+                            directory,
+                            "https://" + address(1) + "/" + stored.id(),
+                            "--cacert",
+                            "ca.crt",
+                            "--cert",
+                            "client.crt",
+                            "--key",
+                            "client.key"))
+                    .as("file reads are unrestricted")
+                    .isEqualTo("0 200 100000");
+            assertThatThrownBy(kelp::settings)
+                    .as("gRPC uses the same white list")
+                    .hasMessageContaining("white list");
         }
     }
 
@@ -132,12 +175,19 @@ class TlsClusterIT {
 
     private static void write(TestDirectory directory, String whiteList) throws IOException {
         Files.writeString(directory.resolve("new.toml"), SETTINGS.formatted(whiteList));
-        Files.move(directory.resolve("new.toml"), directory.resolve("security.toml"), StandardCopyOption.REPLACE_EXISTING);
+        Files.move(
+                directory.resolve("new.toml"), directory.resolve("security.toml"), StandardCopyOption.REPLACE_EXISTING);
     }
 
     private ManagedProcess startVolume(TestDirectory directory, int number) throws IOException {
-        return start(directory, "volume" + number, "volume", "-port=" + ports.get(number).http(), "-dir=data" + number,
-                "-mserver=" + address(0), "-preStopSeconds=0");
+        return start(
+                directory,
+                "volume" + number,
+                "volume",
+                "-port=" + ports.get(number).http(),
+                "-dir=data" + number,
+                "-mserver=" + address(0),
+                "-preStopSeconds=0");
     }
 
     private static ManagedProcess start(TestDirectory directory, String name, String... arguments) throws IOException {
@@ -152,7 +202,9 @@ class TlsClusterIT {
 
     /** Returns whether SIGHUP is ignored, which all servers inherit if the tests run under nohup. */
     private static boolean isHupIgnored() throws IOException {
-        return IGNORED_HUP.matcher(Files.readString(Path.of("/proc/self/status"))).find();
+        return IGNORED_HUP
+                .matcher(Files.readString(Path.of("/proc/self/status")))
+                .find();
     }
 
     private String address(int server) {
@@ -164,11 +216,13 @@ class TlsClusterIT {
      *
      * @return the exit code, the HTTP status and the number of bytes received
      */
-    private static String curl(TestDirectory directory, String url, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(
-                List.of("curl", "-s", "--max-time", "30", "-o", "/dev/null", "-w", "%{http_code} %{size_download}", url));
+    private static String curl(TestDirectory directory, String url, String... arguments)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                "curl", "-s", "--max-time", "30", "-o", "/dev/null", "-w", "%{http_code} %{size_download}", url));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).directory(directory.path().toFile()).start();
+        Process process =
+                new ProcessBuilder(command).directory(directory.path().toFile()).start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         return process.exitValue() + " " + out;

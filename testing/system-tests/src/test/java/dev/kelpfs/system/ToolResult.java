@@ -29,7 +29,8 @@ record ToolResult(int code, String out, String err) {
             ToolResult result = run.execute();
             if (result.code == 0) return Optional.of(result);
             // An earlier attempt may have removed the member even though it reported a failure.
-            if (line.startsWith("cluster.raft.remove") && result.err.contains(" is not a member; ")) return Optional.of(result);
+            if (line.startsWith("cluster.raft.remove") && result.err.contains(" is not a member; "))
+                return Optional.of(result);
             throw new IOException(result.toString());
         });
     }
@@ -39,30 +40,37 @@ record ToolResult(int code, String out, String err) {
     }
 
     /** Runs {@code ./weed <arguments>} to completion in a directory, with the given standard input. */
-    static ToolResult run(TestDirectory directory, byte[] input, String... arguments) throws IOException, InterruptedException {
+    static ToolResult run(TestDirectory directory, byte[] input, String... arguments)
+            throws IOException, InterruptedException {
         return run(directory, input, Map.of(), arguments);
     }
 
-    private static ToolResult run(TestDirectory directory, byte[] input, Map<String, String> environment, String... arguments)
+    private static ToolResult run(
+            TestDirectory directory, byte[] input, Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
         ProcessPlan plan = WeedLauncher.plan("tool", directory.path(), List.of(arguments));
         Path in = Files.createTempFile(directory.path(), "in", ".txt");
         Path out = Files.createTempFile(directory.path(), "out", ".txt");
         Path err = Files.createTempFile(directory.path(), "err", ".txt");
         Files.write(in, input);
-        ProcessBuilder builder = new ProcessBuilder(plan.command()).directory(directory.path().toFile())
-                .redirectInput(in.toFile()).redirectOutput(out.toFile()).redirectError(err.toFile());
+        ProcessBuilder builder = new ProcessBuilder(plan.command())
+                .directory(directory.path().toFile())
+                .redirectInput(in.toFile())
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile());
         builder.environment().putAll(plan.environment());
         builder.environment().putAll(environment);
         Process process = builder.start();
         if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new AssertionError("weed " + String.join(" ", arguments) + " did not exit within " + TIMEOUT_SECONDS + " s; stderr: " + Files.readString(err));
+            throw new AssertionError("weed " + String.join(" ", arguments) + " did not exit within " + TIMEOUT_SECONDS
+                    + " s; stderr: " + Files.readString(err));
         }
         return new ToolResult(process.exitValue(), Files.readString(out), Files.readString(err));
     }
 
-    static ToolResult run(TestDirectory directory, String input, String... arguments) throws IOException, InterruptedException {
+    static ToolResult run(TestDirectory directory, String input, String... arguments)
+            throws IOException, InterruptedException {
         return run(directory, input.getBytes(StandardCharsets.UTF_8), arguments);
     }
 

@@ -73,7 +73,10 @@ class ToolsIT {
         assertThat(list.get(1).get("fid").asString()).isEqualTo(first + "_1");
         assertThat(list.get(1).get("size").asLong()).isEqualTo(9_000_001);
         assertThat(list.get(1).get("url").asString()).isEqualTo(server.volume() + "/" + first + "_1");
-        assertThat(http.get(server.volume() + "/" + first + "_1?cm=false").json().get("chunks")).hasSize(3);
+        assertThat(http.get(server.volume() + "/" + first + "_1?cm=false")
+                        .json()
+                        .get("chunks"))
+                .hasSize(3);
 
         ToolResult fetched = weed("download", "-dir=" + directory.resolve("out"), first, first + "_1", first + "_2");
 
@@ -81,16 +84,21 @@ class ToolsIT {
         assertThat(fetched.out() + fetched.err()).isEmpty();
         assertThat(directory.resolve("out/kleiner Gruß.txt")).hasSameBinaryContentAs(small);
         assertThat(directory.resolve("out/large.bin")).hasSameBinaryContentAs(large);
-        assertThat(Files.getLastModifiedTime(directory.resolve("out/large.bin")).toInstant().getEpochSecond())
+        assertThat(Files.getLastModifiedTime(directory.resolve("out/large.bin"))
+                        .toInstant()
+                        .getEpochSecond())
                 .isEqualTo(Files.getLastModifiedTime(large).toInstant().getEpochSecond());
         try (Stream<Path> files = Files.list(directory.resolve("out"))) {
-            assertThat(files.filter(each -> Files.exists(each) && each.toFile().length() == 0)).as("the empty file").hasSize(1);
+            assertThat(files.filter(each -> Files.exists(each) && each.toFile().length() == 0))
+                    .as("the empty file")
+                    .hasSize(1);
         }
     }
 
     @Test
     void uploadsDirectoryAndStdin() throws Exception {
-        for (String name : List.of("d/a.txt", "d/sub/b.txt", "d/c.jpg")) file(name, name.getBytes(StandardCharsets.UTF_8));
+        for (String name : List.of("d/a.txt", "d/sub/b.txt", "d/c.jpg"))
+            file(name, name.getBytes(StandardCharsets.UTF_8));
 
         ToolResult stored = weed("upload", "-dir=d", "-include=*.txt", "-ttl=1d");
         assertThat(stored.code()).as(stored.err()).isZero();
@@ -103,12 +111,14 @@ class ToolsIT {
         assertThat(incomplete.out().lines()).hasSize(3);
         Files.delete(directory.resolve("d/gone.txt"));
         Files.createSymbolicLink(directory.resolve("d/out.txt"), file("elsewhere", new byte[1]));
-        assertThat(weed("upload", "-dir=d", "-include=*.txt").err()).contains("failed to upload d/out.txt: symlink points outside d");
+        assertThat(weed("upload", "-dir=d", "-include=*.txt").err())
+                .contains("failed to upload d/out.txt: symlink points outside d");
 
         byte[] piped = new Seed(12).bytes(5_000_000);
         ToolResult fromPipe = weed(piped, "upload", "-");
         assertThat(fromPipe.code()).as(fromPipe.err()).isZero();
-        assertThat(http.get(fromPipe.json().get(0).get("url").asString()).body()).isEqualTo(piped);
+        assertThat(http.get(fromPipe.json().get(0).get("url").asString()).body())
+                .isEqualTo(piped);
     }
 
     @Test
@@ -123,10 +133,14 @@ class ToolsIT {
 
         ToolResult fetched = weed("download", "-dir=some", "7777,0163703700", fid, "nonsense");
         assertThat(fetched.code()).isEqualTo(1);
-        assertThat(fetched.out().lines()).hasSize(2).first().asString()
+        assertThat(fetched.out().lines())
+                .hasSize(2)
+                .first()
+                .asString()
                 .startsWith("Download Error:  7777,0163703700 file not found");
         assertThat(directory.resolve("some")).isDirectoryContaining("glob:**there.txt");
-        assertThat(directory.resolve("some")).as("no empty file is left for a failed download")
+        assertThat(directory.resolve("some"))
+                .as("no empty file is left for a failed download")
                 .isDirectoryNotContaining("glob:**{7777,part}*");
     }
 
@@ -134,8 +148,13 @@ class ToolsIT {
     void benchmarkReportsBothPhases() throws Exception {
         ToolResult text = weed("benchmark", "-n=300", "-c=4", "-list=ids.txt", "-deletePercent=20");
         assertThat(text.code()).as(text.err()).isZero();
-        assertThat(text.out()).contains("------------ Writing Benchmark ----------", "Concurrency Level:      4",
-                "Failed requests:        0", "------------ Randomly Reading Benchmark ----------", "  100% ");
+        assertThat(text.out())
+                .contains(
+                        "------------ Writing Benchmark ----------",
+                        "Concurrency Level:      4",
+                        "Failed requests:        0",
+                        "------------ Randomly Reading Benchmark ----------",
+                        "  100% ");
         List<String> ids = Files.readAllLines(directory.resolve("ids.txt"));
         assertThat(ids).hasSizeBetween(150, 299);
 

@@ -50,7 +50,9 @@ class TwoProcessesIT {
             ledger.open(later);
             store(later, content);
             assertThat(http.get(url(place)).body()).isEqualTo(content);
-            assertThat(http.get(master() + "/dir/lookup?volumeId=" + place.id().volume()).text()).contains(volume());
+            assertThat(http.get(master() + "/dir/lookup?volumeId=" + place.id().volume())
+                            .text())
+                    .contains(volume());
             assertThat(volume.isAlive()).isTrue();
         } finally {
             master.close();
@@ -67,7 +69,9 @@ class TwoProcessesIT {
                 store(place, content);
                 volume.kill();
             }
-            Await.until("the master stops assigning to the dead server", TIMEOUT,
+            Await.until(
+                    "the master stops assigning to the dead server",
+                    TIMEOUT,
                     () -> http.get(master() + "/dir/assign").status() != 200);
             try (ManagedProcess volume = startVolume(directory)) {
                 assertThat(http.get(url(place)).body()).isEqualTo(content);
@@ -82,7 +86,8 @@ class TwoProcessesIT {
     void volumeServerServesReadsBeforeMasterStarts(TestDirectory directory) throws Exception {
         HttpFiles.Assignment place;
         byte[] content = new Seed(8).bytes(100);
-        try (ManagedProcess master = startMaster(directory); ManagedProcess volume = startVolume(directory)) {
+        try (ManagedProcess master = startMaster(directory);
+                ManagedProcess volume = startVolume(directory)) {
             place = http.assign(master());
             store(place, content);
             assertThat(volume.isAlive() && master.isAlive()).isTrue();
@@ -97,22 +102,38 @@ class TwoProcessesIT {
     }
 
     private ManagedProcess startMaster(TestDirectory directory) throws InterruptedException {
-        ManagedProcess process = ManagedProcess.start(WeedLauncher.plan("master", directory.path(), List.of(
-                "master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir"))));
-        process.awaitUntil("the master is healthy", TIMEOUT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        ManagedProcess process = ManagedProcess.start(WeedLauncher.plan(
+                "master",
+                directory.path(),
+                List.of("master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir"))));
+        process.awaitUntil(
+                "the master is healthy",
+                TIMEOUT,
+                () -> http.get(master() + "/cluster/healthz").status() == 200);
         return process;
     }
 
     private ManagedProcess startVolume(TestDirectory directory) throws InterruptedException {
-        ManagedProcess process = ManagedProcess.start(WeedLauncher.plan("volume", directory.path(), List.of(
-                "volume", "-ip=" + HOST, "-port=" + volumePorts.http(), "-dir=" + directory.resolve("data"),
-                "-mserver=" + master(), "-preStopSeconds=0")));
-        process.awaitUntil("the volume server is healthy", TIMEOUT, () -> http.get(volume() + "/healthz").status() == 200);
+        ManagedProcess process = ManagedProcess.start(WeedLauncher.plan(
+                "volume",
+                directory.path(),
+                List.of(
+                        "volume",
+                        "-ip=" + HOST,
+                        "-port=" + volumePorts.http(),
+                        "-dir=" + directory.resolve("data"),
+                        "-mserver=" + master(),
+                        "-preStopSeconds=0")));
+        process.awaitUntil(
+                "the volume server is healthy",
+                TIMEOUT,
+                () -> http.get(volume() + "/healthz").status() == 200);
         return process;
     }
 
     private void store(HttpFiles.Assignment place, byte[] content) throws Exception {
-        assertThat(http.post(url(place), "application/octet-stream", content).status()).isEqualTo(201);
+        assertThat(http.post(url(place), "application/octet-stream", content).status())
+                .isEqualTo(201);
         assertThat(http.get(url(place)).body()).isEqualTo(content);
     }
 

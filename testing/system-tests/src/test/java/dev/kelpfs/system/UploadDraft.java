@@ -17,11 +17,13 @@ final class UploadDraft {
     final byte[] content;
     /** The bytes to send: the content, possibly encoded. */
     byte[] sent;
+
     final Map<String, String> query = new LinkedHashMap<>();
     /** Request headers. */
     final Map<String, String> headers = new LinkedHashMap<>();
     /** Headers that describe the file: part headers in a form, request headers otherwise. */
     final Map<String, String> fileHeaders = new LinkedHashMap<>();
+
     String fileName = "";
 
     UploadDraft(byte[] content) {
@@ -30,7 +32,8 @@ final class UploadDraft {
     }
 
     String query() {
-        return query.entrySet().stream().map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
+        return query.entrySet().stream()
+                .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&", query.isEmpty() ? "" : "?", ""));
     }
 
@@ -38,7 +41,8 @@ final class UploadDraft {
     HttpRequest.Builder asForm(HttpRequest.Builder request, String method) {
         StringBuilder head = new StringBuilder("--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=\"file\"");
         if (!fileName.isEmpty()) head.append("; filename=\"").append(fileName).append('"');
-        fileHeaders.forEach((name, value) -> head.append("\r\n").append(name).append(": ").append(value));
+        fileHeaders.forEach(
+                (name, value) -> head.append("\r\n").append(name).append(": ").append(value));
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         body.writeBytes(head.append("\r\n\r\n").toString().getBytes(StandardCharsets.UTF_8));
         body.writeBytes(sent);
@@ -53,7 +57,8 @@ final class UploadDraft {
         headers.forEach(request::header);
         fileHeaders.forEach(request::header);
         if (!fileName.isEmpty()) request.header("Content-Disposition", "attachment; filename=\"" + fileName + "\"");
-        if (!fileHeaders.containsKey("Content-Type")) request.header("Content-Type", "application/x-www-form-urlencoded");
+        if (!fileHeaders.containsKey("Content-Type"))
+            request.header("Content-Type", "application/x-www-form-urlencoded");
         return request.method(method, BodyPublishers.ofByteArray(sent));
     }
 }

@@ -27,7 +27,7 @@ record UploadEffects(String name, List<Option> options) {
      * @param effect what must be observable when the file is read
      */
     record Option(Consumer<UploadDraft> send, Effect effect) {
-        static final Option NONE = new Option(draft -> { }, stored -> "");
+        static final Option NONE = new Option(draft -> {}, stored -> "");
     }
 
     /** Checks the effect. */
@@ -45,20 +45,42 @@ record UploadEffects(String name, List<Option> options) {
     record Stored(UploadDraft draft, FullResponse response, int ttl) {}
 
     static final List<UploadEffects> TABLE = List.of(
-            of("ts", draft -> draft.query.put("ts", Long.toString(TIME)), header("Last-Modified", "Tue, 14 Nov 2023 22:13:20 GMT")),
-            of("ttl", draft -> draft.query.put("ttl", "3d"),
+            of(
+                    "ts",
+                    draft -> draft.query.put("ts", Long.toString(TIME)),
+                    header("Last-Modified", "Tue, 14 Nov 2023 22:13:20 GMT")),
+            of(
+                    "ttl",
+                    draft -> draft.query.put("ttl", "3d"),
                     stored -> stored.ttl == 3 * 256 + 3 ? "" : "the record has TTL " + stored.ttl),
-            of("fsync", draft -> draft.query.put("fsync", "true"),
+            of(
+                    "fsync",
+                    draft -> draft.query.put("fsync", "true"),
                     // Observable only after a power loss, which DurabilityTest simulates.
                     stored -> ""),
-            of("Content-Type", draft -> draft.fileHeaders.put("Content-Type", "text/x-kelp"), header("Content-Type", "text/x-kelp")),
-            of("Content-Disposition", draft -> draft.fileName = "my file.txt",
+            of(
+                    "Content-Type",
+                    draft -> draft.fileHeaders.put("Content-Type", "text/x-kelp"),
+                    header("Content-Type", "text/x-kelp")),
+            of(
+                    "Content-Disposition",
+                    draft -> draft.fileName = "my file.txt",
                     header("Content-Disposition", "inline; filename=\"my file.txt\"")),
-            new UploadEffects("Content-Encoding", List.of(Option.NONE,
-                    new Option(UploadEffects::gzip, header("Content-Encoding", "")),
-                    new Option(draft -> draft.fileHeaders.put("Content-Encoding", "br"), header("Content-Encoding", "br")))),
-            of("Content-Language", draft -> draft.headers.put("Content-Language", "de"), header("Content-Language", "de")),
-            of("Content-MD5", draft -> draft.headers.put("Content-MD5", md5(draft.content)),
+            new UploadEffects(
+                    "Content-Encoding",
+                    List.of(
+                            Option.NONE,
+                            new Option(UploadEffects::gzip, header("Content-Encoding", "")),
+                            new Option(
+                                    draft -> draft.fileHeaders.put("Content-Encoding", "br"),
+                                    header("Content-Encoding", "br")))),
+            of(
+                    "Content-Language",
+                    draft -> draft.headers.put("Content-Language", "de"),
+                    header("Content-Language", "de")),
+            of(
+                    "Content-MD5",
+                    draft -> draft.headers.put("Content-MD5", md5(draft.content)),
                     // Another test checks that mismatches are rejected.
                     stored -> ""),
             of("Seaweed-", draft -> draft.headers.put("Seaweed-Owner", "me & <you>"), header("Owner", "me & <you>")));
@@ -97,7 +119,8 @@ record UploadEffects(String name, List<Option> options) {
 
     private static String md5(byte[] content) {
         try {
-            return Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(content));
+            return Base64.getEncoder()
+                    .encodeToString(MessageDigest.getInstance("MD5").digest(content));
         } catch (NoSuchAlgorithmException missing) {
             throw new IllegalStateException(missing);
         }

@@ -68,12 +68,27 @@ final class VolumeCluster implements AutoCloseable {
 
         /** Starts the server and waits until it is healthy and registered with the master. */
         void start() throws InterruptedException {
-            ManagedProcess started = ManagedProcess.start(WeedLauncher.plan(name, directory.path(), List.of(
-                    "volume", "-ip=" + HOST, "-port=" + ports.http(), "-dir=" + data(), "-rack=" + rack, "-max=100",
-                    "-mserver=" + master(), "-preStopSeconds=0")));
+            ManagedProcess started = ManagedProcess.start(WeedLauncher.plan(
+                    name,
+                    directory.path(),
+                    List.of(
+                            "volume",
+                            "-ip=" + HOST,
+                            "-port=" + ports.http(),
+                            "-dir=" + data(),
+                            "-rack=" + rack,
+                            "-max=100",
+                            "-mserver=" + master(),
+                            "-preStopSeconds=0")));
             process = started;
-            started.awaitUntil(name + " is healthy", TIMEOUT, () -> http.get(address() + "/healthz").status() == 200);
-            started.awaitUntil(name + " is registered", TIMEOUT, () -> http.get(master() + "/dir/status").text().contains(address()));
+            started.awaitUntil(
+                    name + " is healthy",
+                    TIMEOUT,
+                    () -> http.get(address() + "/healthz").status() == 200);
+            started.awaitUntil(
+                    name + " is registered",
+                    TIMEOUT,
+                    () -> http.get(master() + "/dir/status").text().contains(address()));
         }
     }
 
@@ -92,11 +107,20 @@ final class VolumeCluster implements AutoCloseable {
 
         /** Starts the filer and waits until it is healthy. */
         void start() throws InterruptedException {
-            ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("filer", directory.path(), List.of(
-                    "filer", "-ip=" + HOST, "-port=" + ports.http(), "-defaultStoreDir=" + directory.resolve("names"),
-                    "-master=" + master())));
+            ManagedProcess started = ManagedProcess.start(WeedLauncher.plan(
+                    "filer",
+                    directory.path(),
+                    List.of(
+                            "filer",
+                            "-ip=" + HOST,
+                            "-port=" + ports.http(),
+                            "-defaultStoreDir=" + directory.resolve("names"),
+                            "-master=" + master())));
             process = started;
-            started.awaitUntil("the filer is healthy", TIMEOUT, () -> http.get(address() + "/healthz").status() == 200);
+            started.awaitUntil(
+                    "the filer is healthy",
+                    TIMEOUT,
+                    () -> http.get(address() + "/healthz").status() == 200);
         }
     }
 
@@ -130,12 +154,15 @@ final class VolumeCluster implements AutoCloseable {
      * @param flags flags in addition to those for its address and directory
      */
     void startMaster(String... flags) throws InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of(
-                "master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir")));
+        List<String> arguments = new ArrayList<>(
+                List.of("master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir")));
         arguments.addAll(List.of(flags));
         ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("master", directory.path(), arguments));
         master = started;
-        started.awaitUntil("the master is healthy", TIMEOUT, () -> http.get(master() + "/cluster/healthz").status() == 200);
+        started.awaitUntil(
+                "the master is healthy",
+                TIMEOUT,
+                () -> http.get(master() + "/cluster/healthz").status() == 200);
     }
 
     Filer startFiler() throws InterruptedException {
@@ -163,7 +190,9 @@ final class VolumeCluster implements AutoCloseable {
 
     /** Returns the server with the given address. */
     Server at(String address) {
-        return servers.stream().filter(server -> server.address().equals(address)).findAny()
+        return servers.stream()
+                .filter(server -> server.address().equals(address))
+                .findAny()
                 .orElseThrow(() -> new IllegalArgumentException("no server at " + address));
     }
 

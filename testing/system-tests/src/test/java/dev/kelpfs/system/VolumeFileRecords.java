@@ -22,6 +22,7 @@ final class VolumeFileRecords {
 
     /** Record flags, in the order of the fields that they indicate. */
     private static final int HAS_NAME = 2;
+
     private static final int HAS_MIME = 4;
     private static final int HAS_TIME = 8;
     private static final int HAS_TTL = 16;
@@ -31,7 +32,8 @@ final class VolumeFileRecords {
 
     /** Returns the TTL in a live file's record as count times 256 plus unit, or 0 if it has none. */
     static int ttl(Path directory, String baseName, long key) throws IOException {
-        ByteBuffer record = ByteBuffer.wrap(HexFormat.of().parseHex(live(directory, baseName).get(Long.toHexString(key))));
+        ByteBuffer record = ByteBuffer.wrap(
+                HexFormat.of().parseHex(live(directory, baseName).get(Long.toHexString(key))));
         record.position(HEADER_BYTES);
         record.position(record.position() + Integer.BYTES + record.getInt(HEADER_BYTES));
         int flags = record.get();
@@ -46,7 +48,8 @@ final class VolumeFileRecords {
     static Map<String, String> live(Path directory, String baseName) throws IOException {
         Map<String, String> records = new TreeMap<>();
         ByteBuffer rows = ByteBuffer.wrap(Files.readAllBytes(directory.resolve(baseName + ".idx")));
-        try (RandomAccessFile dat = new RandomAccessFile(directory.resolve(baseName + ".dat").toFile(), "r")) {
+        try (RandomAccessFile dat =
+                new RandomAccessFile(directory.resolve(baseName + ".dat").toFile(), "r")) {
             while (rows.remaining() >= ROW_BYTES) {
                 String key = Long.toHexString(rows.getLong());
                 long offset = Integer.toUnsignedLong(rows.getInt()) * OFFSET_UNIT;

@@ -30,7 +30,10 @@ final class WeedLauncher {
             help.environment().put(DIST, BUILT.toString());
             help.environment().put("KELP_AOT", "make");
             try {
-                help.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+                help.redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start()
+                        .waitFor();
             } catch (IOException notStarted) {
                 throw new UncheckedIOException(notStarted);
             } catch (InterruptedException ended) {
@@ -48,7 +51,8 @@ final class WeedLauncher {
         command.addAll(arguments);
         // Skip the warm-up: the tests start hundreds of servers, and none runs long enough to benefit.
         ProcessPlan plan = withFastStartup(ProcessPlan.of(name, directory, command))
-                .withEnvironment("WARMUP", "false").withEnvironment("VOLUME_WARMUP", "false");
+                .withEnvironment("WARMUP", "false")
+                .withEnvironment("VOLUME_WARMUP", "false");
         return dist().map(dist -> plan.withEnvironment(DIST, dist)).orElse(plan);
     }
 
@@ -57,7 +61,8 @@ final class WeedLauncher {
      * caches when given this option, so it is only set if there are none.
      */
     private static ProcessPlan withFastStartup(ProcessPlan plan) {
-        if (TRAIN_AOT_CACHES || Files.isDirectory(BUILT.resolve("aot")) || System.getenv("KELP_JAVA_OPTS") != null) return plan;
+        if (TRAIN_AOT_CACHES || Files.isDirectory(BUILT.resolve("aot")) || System.getenv("KELP_JAVA_OPTS") != null)
+            return plan;
         return plan.withEnvironment("KELP_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
     }
 

@@ -4,7 +4,6 @@ import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.testkit.process.ManagedProcess;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,15 +43,29 @@ final class WeedServer implements AutoCloseable {
     /** Starts the process and waits until all its servers are healthy. */
     WeedServer start() throws InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(
-                "server", "-ip=" + HOST, "-dir=" + data(), "-master.port=" + masterPorts.http(),
-                "-volume.port=" + volumePorts.http(), "-volume.preStopSeconds=0"));
+                "server",
+                "-ip=" + HOST,
+                "-dir=" + data(),
+                "-master.port=" + masterPorts.http(),
+                "-volume.port=" + volumePorts.http(),
+                "-volume.preStopSeconds=0"));
         if (hasFiler) arguments.addAll(List.of("-filer", "-filer.port=" + filerPorts.http()));
         arguments.addAll(extra);
         ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("server", directory.path(), arguments));
         process = started;
-        started.awaitUntil("the volume server is healthy", START_TIMEOUT, () -> http.get(volume() + "/healthz").status() == 200);
-        started.awaitUntil("the master is healthy", START_TIMEOUT, () -> http.get(master() + "/cluster/healthz").status() == 200);
-        if (hasFiler) started.awaitUntil("the filer is healthy", START_TIMEOUT, () -> http.get(filer() + "/healthz").status() == 200);
+        started.awaitUntil(
+                "the volume server is healthy",
+                START_TIMEOUT,
+                () -> http.get(volume() + "/healthz").status() == 200);
+        started.awaitUntil(
+                "the master is healthy",
+                START_TIMEOUT,
+                () -> http.get(master() + "/cluster/healthz").status() == 200);
+        if (hasFiler)
+            started.awaitUntil(
+                    "the filer is healthy",
+                    START_TIMEOUT,
+                    () -> http.get(filer() + "/healthz").status() == 200);
         return this;
     }
 

@@ -23,13 +23,23 @@ final class WgetClient implements RealClient {
     @Override
     public Optional<String> missing() {
         // Other wget implementations, such as BusyBox's, lack the required options.
-        return ClientSite.outputStartsWith("GNU Wget ", "wget", "-V") ? Optional.empty() : Optional.of("GNU wget is not installed (Debian: wget)");
+        return ClientSite.outputStartsWith("GNU Wget ", "wget", "-V")
+                ? Optional.empty()
+                : Optional.of("GNU wget is not installed (Debian: wget)");
     }
 
     @Override
     public String version() throws IOException, InterruptedException {
-        return new String(new ProcessBuilder("wget", "-V").start().getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                .lines().findFirst().orElse("").replaceAll("^GNU (Wget \\S+).*", "$1");
+        return new String(
+                        new ProcessBuilder("wget", "-V")
+                                .start()
+                                .getInputStream()
+                                .readAllBytes(),
+                        StandardCharsets.UTF_8)
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceAll("^GNU (Wget \\S+).*", "$1");
     }
 
     @Override

@@ -24,13 +24,16 @@ public final class Await {
      * @throws AssertionError if the condition does not hold within the timeout
      * @throws IllegalArgumentException if the timeout exceeds {@link #MAX_TIMEOUT}
      */
-    public static void until(String description, Duration timeout, Callable<Boolean> condition) throws InterruptedException {
+    public static void until(String description, Duration timeout, Callable<Boolean> condition)
+            throws InterruptedException {
         value(description, timeout, () -> condition.call() ? Optional.of(true) : Optional.empty());
     }
 
     /** Like {@link #until}, but returns the probe's value as soon as it has one. */
-    public static <T> T value(String description, Duration timeout, Callable<Optional<T>> probe) throws InterruptedException {
-        if (timeout.compareTo(MAX_TIMEOUT) > 0) throw new IllegalArgumentException("timeout " + timeout + " exceeds the maximum of " + MAX_TIMEOUT);
+    public static <T> T value(String description, Duration timeout, Callable<Optional<T>> probe)
+            throws InterruptedException {
+        if (timeout.compareTo(MAX_TIMEOUT) > 0)
+            throw new IllegalArgumentException("timeout " + timeout + " exceeds the maximum of " + MAX_TIMEOUT);
         Ticker ticker = Ticker.system();
         long start = ticker.nanos();
         long backoffMillis = INITIAL_BACKOFF_MILLIS;
@@ -53,6 +56,7 @@ public final class Await {
             timedOut = ticker.since(start).compareTo(timeout) >= 0;
         }
         String detail = last == null ? "" : "; the last attempt failed with " + last;
-        throw new AssertionError("timed out after " + timeout.toMillis() + " ms waiting until " + description + detail, last);
+        throw new AssertionError(
+                "timed out after " + timeout.toMillis() + " ms waiting until " + description + detail, last);
     }
 }

@@ -50,7 +50,8 @@ public final class CoveringArray {
             }
             int[] chosen = requireNonNull(best);
             rows.add(chosen);
-            for (Iterator<Pair> all = missing.iterator(); all.hasNext(); ) if (all.next().isIn(chosen)) all.remove();
+            for (Iterator<Pair> all = missing.iterator(); all.hasNext(); )
+                if (all.next().isIn(chosen)) all.remove();
         }
         return rows;
     }

@@ -109,7 +109,10 @@ public final class SeededRounds {
         try {
             round.run(seed.derive(number));
         } catch (Throwable failed) {
-            throw new AssertionError("round " + number + " of seed " + seed + " (reproduce with -D" + Seed.PROPERTY + "=" + seed + " -D" + ROUND_PROPERTY + "=" + number + "): " + failed.getMessage(), failed);
+            throw new AssertionError(
+                    "round " + number + " of seed " + seed + " (reproduce with -D" + Seed.PROPERTY + "=" + seed + " -D"
+                            + ROUND_PROPERTY + "=" + number + "): " + failed.getMessage(),
+                    failed);
         }
     }
 

@@ -39,7 +39,9 @@ public final class TestDirectories implements ParameterResolver, AfterEachCallba
 
     /** Returns whether the test failed. A test aborted by an unmet assumption does not count. */
     private static boolean failed(ExtensionContext test) {
-        return test.getExecutionException().filter(thrown -> !(thrown instanceof TestAbortedException)).isPresent();
+        return test.getExecutionException()
+                .filter(thrown -> !(thrown instanceof TestAbortedException))
+                .isPresent();
     }
 
     /** JUnit closes stored objects at the end of the test, which is when the result is known. */

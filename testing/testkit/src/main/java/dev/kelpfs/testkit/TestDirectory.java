@@ -31,9 +31,11 @@ public final class TestDirectory implements AutoCloseable {
     /** Creates {@code <temporary directory>/kelp-<name>-<random>}. */
     public static TestDirectory create(String name) {
         try {
-            return new TestDirectory(Files.createTempDirectory("kelp-" + name.replaceAll("[^A-Za-z0-9.-]+", "-") + "-"));
+            return new TestDirectory(
+                    Files.createTempDirectory("kelp-" + name.replaceAll("[^A-Za-z0-9.-]+", "-") + "-"));
         } catch (IOException failed) {
-            throw new UncheckedIOException("failed to create a directory under " + System.getProperty("java.io.tmpdir"), failed);
+            throw new UncheckedIOException(
+                    "failed to create a directory under " + System.getProperty("java.io.tmpdir"), failed);
         }
     }
 
@@ -70,7 +72,7 @@ public final class TestDirectory implements AutoCloseable {
      * directory that was just emptied.
      */
     private void deleteAll() throws IOException {
-        for (int attempt = 1;; attempt++) {
+        for (int attempt = 1; ; attempt++) {
             try {
                 Files.walkFileTree(path, new Deleter());
                 return;

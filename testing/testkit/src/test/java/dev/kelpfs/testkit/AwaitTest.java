@@ -13,7 +13,9 @@ class AwaitTest {
     @Test
     void returnsValueOnceAvailable() throws Exception {
         AtomicInteger tries = new AtomicInteger();
-        String value = Await.value("three tries", Duration.ofSeconds(30),
+        String value = Await.value(
+                "three tries",
+                Duration.ofSeconds(30),
                 () -> tries.incrementAndGet() < 3 ? Optional.empty() : Optional.of("there"));
         assertThat(value).isEqualTo("there");
         assertThat(tries).hasValue(3);
@@ -22,8 +24,11 @@ class AwaitTest {
     @Test
     void timeoutReportsConditionAndLastError() {
         assertThatThrownBy(() -> Await.until("pigs fly", Duration.ofMillis(20), () -> {
-            throw new IOException("no wings");
-        })).isInstanceOf(AssertionError.class).hasMessageContaining("pigs fly").hasRootCauseMessage("no wings");
+                    throw new IOException("no wings");
+                }))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("pigs fly")
+                .hasRootCauseMessage("no wings");
     }
 
     @Test

@@ -21,15 +21,19 @@ class SeededRoundsTest {
 
     @Test
     void runsTenPercentOfRoundsRegardlessOfBudget() {
-        assertThat(SeededRounds.run("expensive", 95, 2, Duration.ZERO, seeds::add)).isEqualTo(10);
+        assertThat(SeededRounds.run("expensive", 95, 2, Duration.ZERO, seeds::add))
+                .isEqualTo(10);
         assertThat(seeds).hasSize(10);
     }
 
     @Test
     void failureReportsRound() {
         assertThatThrownBy(() -> SeededRounds.run("failing", 95, 1, LARGE_BUDGET, seed -> {
-            if (seeds.add(seed) && seeds.size() == 8) throw new IllegalStateException("broken");
-        })).isInstanceOf(AssertionError.class).hasMessageContaining("round 7 of seed").hasMessageContaining("broken");
+                    if (seeds.add(seed) && seeds.size() == 8) throw new IllegalStateException("broken");
+                }))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("round 7 of seed")
+                .hasMessageContaining("broken");
         assertThat(seeds).hasSize(8);
     }
 }

@@ -30,7 +30,9 @@ class TestDirectoriesTest {
         assertThat(DIRECTORIES.get("passing")).doesNotExist();
         assertThat(DIRECTORIES.get("skipped")).doesNotExist();
         assertThat(DIRECTORIES.get("failing")).isDirectory();
-        assertThat(DIRECTORIES.get("class")).as("class-level directory, after one test failed").isDirectory();
+        assertThat(DIRECTORIES.get("class"))
+                .as("class-level directory, after one test failed")
+                .isDirectory();
     }
 
     @Test

@@ -70,7 +70,8 @@ public final class AotCacheTraining {
 
     private static void tools() {
         ProcessContext context = context(new ProcessSignals());
-        for (List<String> line : List.of(List.of("version"), List.of("help"), List.of("server", "-h"), List.of("serve"))) {
+        for (List<String> line :
+                List.of(List.of("version"), List.of("help"), List.of("server", "-h"), List.of("serve"))) {
             new Weed(Commands.all(), context).run(line);
         }
     }
@@ -84,8 +85,15 @@ public final class AotCacheTraining {
         List<Integer> masters = ports.subList(0, MASTERS);
         String single = directory.resolve("single").toString();
         RunningServer allInOne = new RunningServer(List.of(
-                "server", "-s3", "-ip=localhost", "-dir=" + single, "-master.port=" + masters.getFirst(), "-volume.port=" + volumePort,
-                "-filer.port=" + filerPort, "-s3.port=" + gatewayPort, "-volume.preStopSeconds=0"));
+                "server",
+                "-s3",
+                "-ip=localhost",
+                "-dir=" + single,
+                "-master.port=" + masters.getFirst(),
+                "-volume.port=" + volumePort,
+                "-filer.port=" + filerPort,
+                "-s3.port=" + gatewayPort,
+                "-volume.preStopSeconds=0"));
         try {
             new AotTrainingClient(masters.getFirst()).run();
             AotTrainingClient.usePaths(filerPort, gatewayPort);
@@ -97,7 +105,11 @@ public final class AotCacheTraining {
         }
         String peers = masters.stream().map(port -> "localhost:" + port).collect(Collectors.joining(","));
         List<String> volume = List.of(
-                "volume", "-ip=localhost", "-dir=" + directory.resolve("volume"), "-port=" + volumePort, "-mserver=" + peers,
+                "volume",
+                "-ip=localhost",
+                "-dir=" + directory.resolve("volume"),
+                "-port=" + volumePort,
+                "-mserver=" + peers,
                 "-preStopSeconds=0");
         Map<Integer, List<String>> members = new LinkedHashMap<>();
         for (int port : masters) {
@@ -109,7 +121,7 @@ public final class AotCacheTraining {
         runCluster(members, volume);
         // Exercise the normal startup steps that training stubs out. Signals no longer matter at this point.
         new TextFiles();
-        new ProcessSignals().install(() -> { });
+        new ProcessSignals().install(() -> {});
     }
 
     /**
@@ -147,7 +159,8 @@ public final class AotCacheTraining {
                 if (isFree(low ? candidate : candidate + GRPC_PORT_OFFSET)) found.add(candidate);
             }
         }
-        if (found.size() < count) throw new IOException("could not find " + count + " free ports whose gRPC port (+10000) is also free");
+        if (found.size() < count)
+            throw new IOException("could not find " + count + " free ports whose gRPC port (+10000) is also free");
         return List.copyOf(found);
     }
 

@@ -47,18 +47,24 @@ final class AotTrainingClient {
         try (TrainingConnection master = new TrainingConnection(masterPort);
                 TrainingConnection volume = new TrainingConnection(volumePort)) {
             for (int i = 0; i < ROUNDS; i++) round(master, volume, i);
-            for (String path : List.of("/cluster/status", "/dir/status", "/cluster/healthz")) master.call("GET", path, "", "");
+            for (String path : List.of("/cluster/status", "/dir/status", "/cluster/healthz"))
+                master.call("GET", path, "", "");
             for (String path : List.of("/status", "/healthz")) volume.call("GET", path, "", "");
         }
     }
 
     /** Stores, lists, reads and deletes some files by path, both on the filer and as S3 objects. */
     static void usePaths(int filerPort, int gatewayPort) throws IOException, InterruptedException {
-        try (TrainingConnection filer = connect(filerPort); TrainingConnection gateway = connect(gatewayPort)) {
+        try (TrainingConnection filer = connect(filerPort);
+                TrainingConnection gateway = connect(gatewayPort)) {
             gateway.call("PUT", "/training", "", "");
             for (int i = 0; i < PATHS; i++) {
                 for (TrainingConnection server : List.of(filer, gateway)) {
-                    server.call("PUT", "/training/" + i, "Content-Type: application/octet-stream\r\n", "x".repeat(FILE_BYTES));
+                    server.call(
+                            "PUT",
+                            "/training/" + i,
+                            "Content-Type: application/octet-stream\r\n",
+                            "x".repeat(FILE_BYTES));
                     server.call("GET", "/training/" + i, "", "");
                     server.call("DELETE", "/training/" + i, "", "");
                 }
@@ -105,7 +111,8 @@ final class AotTrainingClient {
      * Repeats a request until the response matches the pattern, because the leader can change at any time on a busy
      * machine.
      */
-    private static String requestUntilMatch(TrainingConnection master, String path, Pattern expected) throws IOException, InterruptedException {
+    private static String requestUntilMatch(TrainingConnection master, String path, Pattern expected)
+            throws IOException, InterruptedException {
         String response = master.call("GET", path, "", "");
         for (int i = 0; i < MAX_CONNECT_ATTEMPTS && !expected.matcher(response).find(); i++) {
             Thread.sleep(RETRY_DELAY_MILLIS);
@@ -114,7 +121,8 @@ final class AotTrainingClient {
         return find(expected, response);
     }
 
-    private static void round(TrainingConnection master, TrainingConnection volume, int number) throws IOException, InterruptedException {
+    private static void round(TrainingConnection master, TrainingConnection volume, int number)
+            throws IOException, InterruptedException {
         String id = requestUntilMatch(master, "/dir/assign", FILE_ID);
         master.call("GET", "/dir/lookup?volumeId=" + id.substring(0, id.indexOf(',')), "", "");
         String content = "x".repeat(FILE_BYTES);
@@ -124,7 +132,11 @@ final class AotTrainingClient {
             @SuppressWarnings("StringConcatToTextBlock") // Explicit CRLF line endings are clearer in a plain literal.
             String head = "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.txt\"\r\n"
                     + "Content-Type: text/plain\r\n\r\n";
-            volume.call("POST", "/" + id, "Content-Type: multipart/form-data; boundary=b\r\n", head + content + "\r\n--b--\r\n");
+            volume.call(
+                    "POST",
+                    "/" + id,
+                    "Content-Type: multipart/form-data; boundary=b\r\n",
+                    head + content + "\r\n--b--\r\n");
         }
         volume.call("GET", "/" + id, "", "");
         if (number % 4 == 0) volume.call("GET", "/" + id, "Range: bytes=1-9\r\n", "");

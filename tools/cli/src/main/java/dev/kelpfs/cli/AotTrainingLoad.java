@@ -22,10 +22,12 @@ final class AotTrainingLoad {
     private static final int REQUESTS = 12_000;
     /** Time limit per request type. A slow machine collects less profile data but still finishes. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(40);
+
     private static final int CONNECTIONS = 8;
     private static final String CONTENT = "x".repeat(1024);
     private static final String BINARY = "Content-Type: application/octet-stream\r\n";
-    private static final String FORM = "Content-Type: multipart/form-data; boundary=------------------------8f1c2a3b4d5e6f70\r\n";
+    private static final String FORM =
+            "Content-Type: multipart/form-data; boundary=------------------------8f1c2a3b4d5e6f70\r\n";
     private static final String FORM_BODY = "--------------------------8f1c2a3b4d5e6f70\r\n"
             + "Content-Disposition: form-data; name=\"file\"; filename=\"holiday.bin\"\r\nContent-Type: application/octet-stream\r\n\r\n"
             + CONTENT + "\r\n--------------------------8f1c2a3b4d5e6f70--\r\n";
@@ -45,7 +47,8 @@ final class AotTrainingLoad {
         int stored = repeat(port, REQUESTS, (volume, number) -> {
             String path = file(ids, number);
             return number % 4 == 0
-                    ? volume.succeeds("PUT", path, BINARY, CONTENT) : volume.succeeds("POST", path, FORM, FORM_BODY);
+                    ? volume.succeeds("PUT", path, BINARY, CONTENT)
+                    : volume.succeeds("POST", path, FORM, FORM_BODY);
         });
         repeat(port, stored, (volume, number) -> volume.succeeds("GET", file(ids, number), "", ""));
     }
@@ -99,7 +102,8 @@ final class AotTrainingLoad {
             }
             int done = limit;
             for (Future<Integer> sender : senders) done = Math.min(done, sender.get());
-            if (failures.get() > done / 10) throw new IllegalStateException(failures + " of " + done + " requests failed");
+            if (failures.get() > done / 10)
+                throw new IllegalStateException(failures + " of " + done + " requests failed");
             return done;
         }
     }

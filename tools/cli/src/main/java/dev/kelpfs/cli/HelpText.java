@@ -21,8 +21,28 @@ final class HelpText {
      * that it fits on one screen.
      */
     private static final Set<String> COMMON = Set.of(
-            "mini", "server", "master", "volume", "filer", "s3", "mount", "upload", "download", "filer.copy", "admin", "shell", "why",
-            "filer.sync", "filer.backup", "cluster.backup", "cluster.restore", "fix", "compact", "export", "version");
+            "mini",
+            "server",
+            "master",
+            "volume",
+            "filer",
+            "s3",
+            "mount",
+            "upload",
+            "download",
+            "filer.copy",
+            "admin",
+            "shell",
+            "why",
+            "filer.sync",
+            "filer.backup",
+            "cluster.backup",
+            "cluster.restore",
+            "fix",
+            "compact",
+            "export",
+            "version");
+
     private static final int LINE_LENGTH = 100;
     /** Commands grouped by task. */
     private static final Map<String, List<String>> TASKS = tasks();
@@ -53,20 +73,26 @@ final class HelpText {
     /** Runs the {@code help} command. */
     ExitCode run(List<String> arguments, PrintStream out, PrintStream err) {
         boolean showsAll = arguments.stream().anyMatch(ALL::contains);
-        List<String> topics = arguments.stream().filter(argument -> !ALL.contains(argument)).toList();
+        List<String> topics =
+                arguments.stream().filter(argument -> !ALL.contains(argument)).toList();
         if (topics.isEmpty()) {
             out.print(list(showsAll));
             out.flush();
             return ExitCode.OK;
         }
         if (topics.size() > 1) {
-            err.println("weed help takes one command, got \"" + String.join(" ", topics) + "\"; usage: weed help command [-all]");
+            err.println("weed help takes one command, got \"" + String.join(" ", topics)
+                    + "\"; usage: weed help command [-all]");
             return ExitCode.USAGE;
         }
-        Optional<Command> topic = commands.stream().filter(each -> each.name().equals(topics.getFirst())).findFirst();
+        Optional<Command> topic = commands.stream()
+                .filter(each -> each.name().equals(topics.getFirst()))
+                .findFirst();
         if (topic.isEmpty()) {
             List<String> names = commands.stream().map(Command::name).toList();
-            String suggestion = SpellingSuggestion.of(topics.getFirst(), names).map(name -> " Did you mean " + name + "?").orElse("");
+            String suggestion = SpellingSuggestion.of(topics.getFirst(), names)
+                    .map(name -> " Did you mean " + name + "?")
+                    .orElse("");
             err.println("Unknown help topic \"" + topics.getFirst() + "\"." + suggestion + " Run 'weed help'.");
             return ExitCode.USAGE;
         }
@@ -75,7 +101,8 @@ final class HelpText {
     }
 
     static String unsupportedMessage(Command command) {
-        return "weed " + command.name() + " is not supported in this release: " + command.summary() + ". Run 'weed help' for the available commands.";
+        return "weed " + command.name() + " is not supported in this release: " + command.summary()
+                + ". Run 'weed help' for the available commands.";
     }
 
     private void explain(Command command, boolean showsAll, PrintStream out, PrintStream err) {
@@ -92,7 +119,9 @@ final class HelpText {
     /** Returns all flags, or the common ones with a hint on how to list the rest. */
     private static String flags(Command command, boolean showsAll) {
         if (showsAll || command.commonFlags().isEmpty()) return FlagUsage.withoutOptions(command.flags());
-        return FlagUsage.of(command.flags(), command.commonFlags()) + "\n  These are the most common flags. Run 'weed help " + command.name() + " -all' to list all flags.\n";
+        return FlagUsage.of(command.flags(), command.commonFlags())
+                + "\n  These are the most common flags. Run 'weed help " + command.name()
+                + " -all' to list all flags.\n";
     }
 
     private String list(boolean showsAll) {
@@ -102,14 +131,30 @@ final class HelpText {
                 """);
         TASKS.forEach((task, names) -> {
             text.append('\n').append(task).append('\n');
-            List<Command> known = commands.stream().filter(command -> names.contains(command.name())).toList();
-            known.stream().filter(command -> showsAll || COMMON.contains(command.name())).forEach(command -> append(text, command));
-            if (!showsAll) appendNames(text, known.stream().map(Command::name).filter(name -> !COMMON.contains(name)).toList());
+            List<Command> known = commands.stream()
+                    .filter(command -> names.contains(command.name()))
+                    .toList();
+            known.stream()
+                    .filter(command -> showsAll || COMMON.contains(command.name()))
+                    .forEach(command -> append(text, command));
+            if (!showsAll)
+                appendNames(
+                        text,
+                        known.stream()
+                                .map(Command::name)
+                                .filter(name -> !COMMON.contains(name))
+                                .toList());
         });
-        if (!showsAll) return text.append("\nRun 'weed help command' for details on a command, or 'weed help -all' to list everything.\n").toString();
+        if (!showsAll)
+            return text.append(
+                            "\nRun 'weed help command' for details on a command, or 'weed help -all' to list everything.\n")
+                    .toString();
         text.append("\nNot supported yet\n");
         commands.stream().filter(command -> !command.isSupported()).forEach(command -> append(text, command));
-        return text.append('\n').append(globalFlags()).append("\nRun 'weed help command' for details on a command.\n").toString();
+        return text.append('\n')
+                .append(globalFlags())
+                .append("\nRun 'weed help command' for details on a command.\n")
+                .toString();
     }
 
     private static void appendNames(StringBuilder text, List<String> names) {
@@ -140,14 +185,34 @@ final class HelpText {
     static Map<String, List<String>> tasks() {
         Map<String, List<String>> tasks = new LinkedHashMap<>();
         tasks.put("Run on a single machine", List.of("mini", "server"));
-        tasks.put("Run cluster servers", List.of("master", "master.follower", "volume", "filer", "s3", "webdav", "sftp",
-                "scaffold"));
+        tasks.put(
+                "Run cluster servers",
+                List.of("master", "master.follower", "volume", "filer", "s3", "webdav", "sftp", "scaffold"));
         tasks.put("Work with files", List.of("mount", "fuse", "upload", "download", "filer.copy", "filer.cat"));
-        tasks.put("Administer", List.of("admin", "shell", "why", "benchmark", "filer.meta.tail", "filer.migrate", "filer.import",
-                "s3.rewrap"));
-        tasks.put("Replicate and back up", List.of("filer.sync", "filer.sync.verify", "filer.backup", "filer.replicate",
-                "filer.meta.backup",
-                "filer.remote.sync", "filer.remote.gateway", "cluster.backup", "cluster.restore", "backup"));
+        tasks.put(
+                "Administer",
+                List.of(
+                        "admin",
+                        "shell",
+                        "why",
+                        "benchmark",
+                        "filer.meta.tail",
+                        "filer.migrate",
+                        "filer.import",
+                        "s3.rewrap"));
+        tasks.put(
+                "Replicate and back up",
+                List.of(
+                        "filer.sync",
+                        "filer.sync.verify",
+                        "filer.backup",
+                        "filer.replicate",
+                        "filer.meta.backup",
+                        "filer.remote.sync",
+                        "filer.remote.gateway",
+                        "cluster.backup",
+                        "cluster.restore",
+                        "backup"));
         tasks.put("Repair and export volumes offline", List.of("fix", "compact", "export"));
         tasks.put("Miscellaneous", List.of("version", "autocomplete", "autocomplete.uninstall"));
         return tasks;

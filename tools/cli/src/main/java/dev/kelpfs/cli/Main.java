@@ -34,7 +34,8 @@ public final class Main {
     static ProcessContext context(Map<String, String> environment, TextFileReader files, Signals signals) {
         Terminals terminals = new ProcessTerminals();
         OutputStream err = new FileOutputStream(FileDescriptor.err);
-        ProgressScreen progress = new ProgressScreen(utf8(err), () -> terminals.isTerminal(Terminals.Standard.ERR), Ticker.system());
+        ProgressScreen progress =
+                new ProgressScreen(utf8(err), () -> terminals.isTerminal(Terminals.Standard.ERR), Ticker.system());
         return new ProcessContext(
                 environment,
                 System.in,

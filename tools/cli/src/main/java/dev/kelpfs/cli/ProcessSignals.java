@@ -70,7 +70,8 @@ final class ProcessSignals implements Signals {
             // The JVM or the OS reserves this signal, so it keeps its default action.
             return true;
         } catch (ReflectiveOperationException missing) {
-            throw new IllegalStateException("sun.misc.Signal is not available in this Java runtime; JDK 25 is required", missing);
+            throw new IllegalStateException(
+                    "sun.misc.Signal is not available in this Java runtime; JDK 25 is required", missing);
         }
     }
 }

@@ -31,7 +31,10 @@ final class ProcessTerminals implements Terminals {
         private static @Nullable MethodHandle link() {
             Linker linker = Linker.nativeLinker();
             FunctionDescriptor descriptor = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
-            return linker.defaultLookup().find("isatty").map(at -> linker.downcallHandle(at, descriptor)).orElse(null);
+            return linker.defaultLookup()
+                    .find("isatty")
+                    .map(at -> linker.downcallHandle(at, descriptor))
+                    .orElse(null);
         }
     }
 }

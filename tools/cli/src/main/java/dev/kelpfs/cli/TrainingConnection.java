@@ -21,15 +21,16 @@ final class TrainingConnection implements AutoCloseable {
 
     String call(String method, String path, String headers, String body) throws IOException {
         byte[] content = body.getBytes(StandardCharsets.ISO_8859_1);
-        String request = method + " " + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers
-                + "Content-Length: " + content.length + "\r\n\r\n" + body;
+        String request = method + " " + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "Content-Length: "
+                + content.length + "\r\n\r\n" + body;
         socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
         int length = 0;
         boolean chunked = false;
         status = line();
         for (String line = line(); !line.isEmpty(); line = line()) {
             String header = line.toLowerCase(Locale.ROOT);
-            if (header.startsWith("content-length:")) length = Integer.parseInt(header.substring(15).strip());
+            if (header.startsWith("content-length:"))
+                length = Integer.parseInt(header.substring(15).strip());
             if (header.startsWith("transfer-encoding:")) chunked = true;
         }
         return chunked ? chunks() : new String(in.readNBytes(length), StandardCharsets.UTF_8);

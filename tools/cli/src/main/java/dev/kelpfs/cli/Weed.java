@@ -32,15 +32,17 @@ final class Weed {
     }
 
     ExitCode run(List<String> arguments) {
-        if (arguments.equals(List.of("--version")) || arguments.equals(List.of("-version"))) return run(List.of("version"));
+        if (arguments.equals(List.of("--version")) || arguments.equals(List.of("-version")))
+            return run(List.of("version"));
         CommandLine globalLine = new CommandLine(GlobalFlags.TABLE, context.environment(), context.files());
         Optional<String> commandOptionsFile = CommandLine.optionsFileIn(arguments);
         return switch (globalLine.read(arguments, commandOptionsFile)) {
             case ParseResult.HelpRequested _ -> usage(List.of(), help.usage());
             case ParseResult.Rejected(var lines) -> usage(lines, HelpText.globalFlags());
-            case ParseResult.Parsed(var global, var rest) -> rest.isEmpty()
-                    ? usage(List.of(), help.usage())
-                    : runCommand(global, rest.getFirst(), rest.subList(1, rest.size()));
+            case ParseResult.Parsed(var global, var rest) ->
+                rest.isEmpty()
+                        ? usage(List.of(), help.usage())
+                        : runCommand(global, rest.getFirst(), rest.subList(1, rest.size()));
         };
     }
 
@@ -54,9 +56,10 @@ final class Weed {
         return switch (line.read(arguments)) {
             case ParseResult.HelpRequested _ -> usage(List.of(), help.usage(command));
             case ParseResult.Rejected(var lines) -> usage(lines, help.usage(command));
-            case ParseResult.Parsed(var flags, var positionals) -> positionals.isEmpty() || command.takesArguments()
-                    ? run(command, new Invocation(global, flags, positionals, context))
-                    : usage(List.of(unexpectedArguments(command, positionals)), help.usage(command));
+            case ParseResult.Parsed(var flags, var positionals) ->
+                positionals.isEmpty() || command.takesArguments()
+                        ? run(command, new Invocation(global, flags, positionals, context))
+                        : usage(List.of(unexpectedArguments(command, positionals)), help.usage(command));
         };
     }
 
@@ -65,7 +68,8 @@ final class Weed {
      * {@code -filer false -dir=/data} starts a filer in /tmp.
      */
     private static String unexpectedArguments(Command command, List<String> arguments) {
-        return "weed " + command.name() + " takes only flags, got \"" + String.join(" ", arguments) + "\"; write values as -name=value";
+        return "weed " + command.name() + " takes only flags, got \"" + String.join(" ", arguments)
+                + "\"; write values as -name=value";
     }
 
     private ExitCode run(Command command, Invocation invocation) {
@@ -94,8 +98,11 @@ final class Weed {
 
     private List<String> unknown(String name) {
         List<String> names = commands.stream().map(Command::name).toList();
-        String hint = SpellingSuggestion.of(name, names).map(suggestion -> "Did you mean " + suggestion + "? ").orElse("");
-        return List.of("weed: unknown subcommand \"" + name + "\"", hint + "Run 'weed help' for the list of subcommands.");
+        String hint = SpellingSuggestion.of(name, names)
+                .map(suggestion -> "Did you mean " + suggestion + "? ")
+                .orElse("");
+        return List.of(
+                "weed: unknown subcommand \"" + name + "\"", hint + "Run 'weed help' for the list of subcommands.");
     }
 
     private ExitCode usage(List<String> lines, String text) {

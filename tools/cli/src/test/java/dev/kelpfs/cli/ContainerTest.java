@@ -24,27 +24,35 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the container image's entry point with a stub {@code weed} that only prints its arguments. */
 class ContainerTest {
-    private static final Path SCRIPT = Path.of("").toAbsolutePath().getParent().getParent().resolve("container/entrypoint.sh");
+    private static final Path SCRIPT =
+            Path.of("").toAbsolutePath().getParent().getParent().resolve("container/entrypoint.sh");
 
     @TempDir
     private static Path binDirectory;
 
     @BeforeAll
     static void setUp() throws IOException {
-        Path weed = Files.writeString(binDirectory.resolve("weed"), "#!/bin/sh\necho \"$*\"\ncase $* in shell*) cat ;; esac\n");
+        Path weed = Files.writeString(
+                binDirectory.resolve("weed"), "#!/bin/sh\necho \"$*\"\ncase $* in shell*) cat ;; esac\n");
         // Use a copy, because other users may not have access to the source directory.
         Path script = Files.copy(SCRIPT, binDirectory.resolve("entrypoint.sh"));
-        for (Path each : List.of(binDirectory, weed, script)) Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
+        for (Path each : List.of(binDirectory, weed, script))
+            Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     /** Runs the entry point as a non-root user; as root, the script would change the owner of /data. */
-    private static String run(String arguments, Map<String, String> environment) throws IOException, InterruptedException {
+    private static String run(String arguments, Map<String, String> environment)
+            throws IOException, InterruptedException {
         boolean isRoot = System.getProperty("user.name").equals("root");
-        assumeTrue(!isRoot || Files.isExecutable(Path.of("/usr/bin/setpriv")), "running as root requires setpriv (util-linux)");
-        List<String> command = new ArrayList<>(isRoot ? List.of("setpriv", "--reuid=65534", "--clear-groups") : List.of());
+        assumeTrue(
+                !isRoot || Files.isExecutable(Path.of("/usr/bin/setpriv")),
+                "running as root requires setpriv (util-linux)");
+        List<String> command =
+                new ArrayList<>(isRoot ? List.of("setpriv", "--reuid=65534", "--clear-groups") : List.of());
         command.addAll(List.of("sh", binDirectory.resolve("entrypoint.sh").toString()));
         command.addAll(Arrays.asList(arguments.split(" ")));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(binDirectory.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(binDirectory.toFile()).redirectErrorStream(true);
         builder.environment().put("PATH", binDirectory + ":" + System.getenv("PATH"));
         builder.environment().putAll(environment);
         Process process = builder.start();
@@ -55,16 +63,19 @@ class ContainerTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "master -ip=m                 | master -mdir=/data -volumeSizeLimitMB=1024 -ip=m",
-        "volume -master=m:9333        | volume -dir=/data -max=0 -master=m:9333",
-        "volume -max=7                | volume -dir=/data -max=7",
-        "server -s3                   | server -dir=/data -master.volumeSizeLimitMB=1024 -volume.max=0 -s3",
-        "server -volume.max=7         | server -dir=/data -master.volumeSizeLimitMB=1024 -volume.max=7",
-        "filer -master=m:9333         | filer -master=m:9333",
-        "mini                         | mini -ip.bind=0.0.0.0 -dir=/data",
-        "mini -dir=/other             | mini -ip.bind=0.0.0.0 -dir=/other",
-        "s3 -filer=f:8888             | s3 -domainName= -key.file= -cert.file= -filer=f:8888"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "master -ip=m                 | master -mdir=/data -volumeSizeLimitMB=1024 -ip=m",
+                "volume -master=m:9333        | volume -dir=/data -max=0 -master=m:9333",
+                "volume -max=7                | volume -dir=/data -max=7",
+                "server -s3                   | server -dir=/data -master.volumeSizeLimitMB=1024 -volume.max=0 -s3",
+                "server -volume.max=7         | server -dir=/data -master.volumeSizeLimitMB=1024 -volume.max=7",
+                "filer -master=m:9333         | filer -master=m:9333",
+                "mini                         | mini -ip.bind=0.0.0.0 -dir=/data",
+                "mini -dir=/other             | mini -ip.bind=0.0.0.0 -dir=/other",
+                "s3 -filer=f:8888             | s3 -domainName= -key.file= -cert.file= -filer=f:8888"
+            })
     void startsComponentWithDefaultFlags(String arguments, String expected) throws Exception {
         assertThat(run(arguments, Map.of())).isEqualTo("-logtostderr=true " + expected);
         List<String> words = Arrays.asList(expected.split(" "));

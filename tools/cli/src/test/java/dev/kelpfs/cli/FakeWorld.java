@@ -35,6 +35,7 @@ public final class FakeWorld {
     public Ticker progressTicker = () -> 0;
     /** Makes writes to stdout fail, as if it were a file on a full disk. */
     public boolean stdoutIsFull;
+
     public Path home = Path.of("/home/kim");
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -43,10 +44,20 @@ public final class FakeWorld {
         TextFileReader files = file -> Optional.ofNullable(textFiles.get(file.toString()));
         ProgressScreen progress = new ProgressScreen(print(err), () -> onTerminal, progressTicker);
         return new ProcessContext(
-                environment, new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)),
-                stdoutIsFull ? full() : print(out), print(progress.wrap(err)), _ -> onTerminal, progress, files, () -> disk,
-                InstantSource.system(), ticker,
-                () -> new SplittableRandom(1), Optional.of(home), Path.of("/tmp"), () -> "10.0.0.7",
+                environment,
+                new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)),
+                stdoutIsFull ? full() : print(out),
+                print(progress.wrap(err)),
+                _ -> onTerminal,
+                progress,
+                files,
+                () -> disk,
+                InstantSource.system(),
+                ticker,
+                () -> new SplittableRandom(1),
+                Optional.of(home),
+                Path.of("/tmp"),
+                () -> "10.0.0.7",
                 new NoSignals());
     }
 
@@ -64,12 +75,15 @@ public final class FakeWorld {
     }
 
     private static PrintStream full() {
-        return new PrintStream(new OutputStream() {
-            @Override
-            public void write(int one) throws IOException {
-                throw new IOException("No space left on device");
-            }
-        }, true, StandardCharsets.UTF_8);
+        return new PrintStream(
+                new OutputStream() {
+                    @Override
+                    public void write(int one) throws IOException {
+                        throw new IOException("No space left on device");
+                    }
+                },
+                true,
+                StandardCharsets.UTF_8);
     }
 
     private static PrintStream print(OutputStream to) {

@@ -37,39 +37,63 @@ class FilerToolsIT {
             cluster.startServer("data", "r1");
             String filer = "http://" + cluster.startFiler().address().withBothPorts();
 
-            assertThat(run("filer.copy", source.toString(), filer + "/backup/")).as(world::err).isEqualTo(ExitCode.OK);
+            assertThat(run("filer.copy", source.toString(), filer + "/backup/"))
+                    .as(world::err)
+                    .isEqualTo(ExitCode.OK);
             assertThat(world.err()).contains("copied 2 files\n");
-            assertThat(cluster.shell("fs.tree /backup").out()).endsWith("5 directories, 2 files\n").contains("empty");
+            assertThat(cluster.shell("fs.tree /backup").out())
+                    .endsWith("5 directories, 2 files\n")
+                    .contains("empty");
             Path back = directory.resolve("back");
-            assertThat(run("filer.cat", "-o=" + back, filer + "/backup/photos/2026/may/a%20b.jpg")).isEqualTo(ExitCode.OK);
+            assertThat(run("filer.cat", "-o=" + back, filer + "/backup/photos/2026/may/a%20b.jpg"))
+                    .isEqualTo(ExitCode.OK);
             assertThat(Files.readAllBytes(back)).isEqualTo(content);
             assertThat(run("filer.cat", filer + "/backup/photos/notes.txt")).isEqualTo(ExitCode.OK);
             assertThat(world.out()).isEqualTo("hello");
 
             Path link = Files.createSymbolicLink(directory.resolve("link"), back);
-            assertThat(run("filer.cat", "-o=" + link, filer + "/backup/photos/notes.txt")).isEqualTo(ExitCode.OK);
+            assertThat(run("filer.cat", "-o=" + link, filer + "/backup/photos/notes.txt"))
+                    .isEqualTo(ExitCode.OK);
             assertThat(link).isSymbolicLink();
             assertThat(back).as("the symlink target is written").hasContent("hello");
 
             Files.writeString(source.resolve("notes.txt"), "hello again");
-            assertThat(run("filer.copy", "-check.size", source.toString(), filer + "/backup/")).isEqualTo(ExitCode.OK);
+            assertThat(run("filer.copy", "-check.size", source.toString(), filer + "/backup/"))
+                    .isEqualTo(ExitCode.OK);
             assertThat(world.err()).contains("copied 1 files, skipped 1 existing\n");
 
             Path large = Files.write(directory.resolve("large"), new Seed(6).bytes(2_500_000));
-            assertThat(run("filer.copy", "-maxMB=1", "-volumeServerAccess=filerProxy", large.toString(), filer + "/backup/"))
-                    .as(world::err).isEqualTo(ExitCode.OK);
+            assertThat(run(
+                            "filer.copy",
+                            "-maxMB=1",
+                            "-volumeServerAccess=filerProxy",
+                            large.toString(),
+                            filer + "/backup/"))
+                    .as(world::err)
+                    .isEqualTo(ExitCode.OK);
             assertThat(cluster.shell("fs.verify -v /backup").out()).contains("/backup/large needles:3 verified");
-            assertThat(run("filer.copy", "-volumeServerAccess=far", large.toString(), filer + "/backup/")).isEqualTo(ExitCode.USAGE);
+            assertThat(run("filer.copy", "-volumeServerAccess=far", large.toString(), filer + "/backup/"))
+                    .isEqualTo(ExitCode.USAGE);
 
-            assertThat(run("filer.meta.tail", "-filer=" + filer.substring(7), "-timeAgo=1h", "-untilTimeAgo=1ns", "-pattern=*.txt"))
-                    .as(world::err).isEqualTo(ExitCode.OK);
-            assertThat(world.out()).contains("\"directory\": \"/backup/photos\"", "\"name\": \"notes.txt\"").doesNotContain("a b.jpg");
+            assertThat(run(
+                            "filer.meta.tail",
+                            "-filer=" + filer.substring(7),
+                            "-timeAgo=1h",
+                            "-untilTimeAgo=1ns",
+                            "-pattern=*.txt"))
+                    .as(world::err)
+                    .isEqualTo(ExitCode.OK);
+            assertThat(world.out())
+                    .contains("\"directory\": \"/backup/photos\"", "\"name\": \"notes.txt\"")
+                    .doesNotContain("a b.jpg");
 
-            assertThat(run("filer.copy", directory.resolve("missing").toString(), filer + "/backup/")).isEqualTo(ExitCode.FAILED);
+            assertThat(run("filer.copy", directory.resolve("missing").toString(), filer + "/backup/"))
+                    .isEqualTo(ExitCode.FAILED);
             assertThat(world.err()).contains("failed to copy " + directory.resolve("missing") + ": no such file");
             Files.createSymbolicLink(source.resolve("lost"), directory.resolve("missing"));
             assertThat(run("filer.copy", source.toString(), filer + "/backup/")).isEqualTo(ExitCode.FAILED);
-            assertThat(world.err()).contains("lost: not a regular file but a dangling symlink", "copied 2 files, 1 failed");
+            assertThat(world.err())
+                    .contains("lost: not a regular file but a dangling symlink", "copied 2 files, 1 failed");
             Files.delete(source.resolve("lost"));
             Files.createSymbolicLink(source.resolve("inside"), source.resolve("notes.txt"));
             Files.createSymbolicLink(source.resolve("outside"), large);

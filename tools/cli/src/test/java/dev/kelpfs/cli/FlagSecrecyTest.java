@@ -10,16 +10,25 @@ import org.junit.jupiter.api.Test;
 
 /** Servers expose their flags to administrators, so every flag that may hold a secret must be explicitly classified. */
 class FlagSecrecyTest {
-    private static final Pattern SECRET_LIKE_NAME =
-            Pattern.compile("key|secret|password|passphrase|token|credential|auth|login|jwt|private", Pattern.CASE_INSENSITIVE);
+    private static final Pattern SECRET_LIKE_NAME = Pattern.compile(
+            "key|secret|password|passphrase|token|credential|auth|login|jwt|private", Pattern.CASE_INSENSITIVE);
 
     @Test
     void secretLikeFlagsAreClassified() {
-        List<String> undecided = Commands.all().stream().filter(Command::isSupported).flatMap(command -> command.flags().flags().stream()
-                .filter(flag -> flag.secrecy() == FlagSecrecy.UNDECIDED && SECRET_LIKE_NAME.matcher(flag.name()).find())
-                .map(flag -> "weed " + command.name() + " -" + flag.name())).toList();
-        assertThat(undecided).as("declare each flag secret() or notSecret() to specify whether its value may be exposed").isEmpty();
-        assertThat(Commands.all().stream().filter(command -> command.name().equals("server"))
-                .flatMap(command -> command.flags().flags().stream()).filter(flag -> flag.secrecy() == FlagSecrecy.SECRET)).isNotEmpty();
+        List<String> undecided = Commands.all().stream()
+                .filter(Command::isSupported)
+                .flatMap(command -> command.flags().flags().stream()
+                        .filter(flag -> flag.secrecy() == FlagSecrecy.UNDECIDED
+                                && SECRET_LIKE_NAME.matcher(flag.name()).find())
+                        .map(flag -> "weed " + command.name() + " -" + flag.name()))
+                .toList();
+        assertThat(undecided)
+                .as("declare each flag secret() or notSecret() to specify whether its value may be exposed")
+                .isEmpty();
+        assertThat(Commands.all().stream()
+                        .filter(command -> command.name().equals("server"))
+                        .flatMap(command -> command.flags().flags().stream())
+                        .filter(flag -> flag.secrecy() == FlagSecrecy.SECRET))
+                .isNotEmpty();
     }
 }

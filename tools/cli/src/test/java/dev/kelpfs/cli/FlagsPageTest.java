@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
  * it.
  */
 class FlagsPageTest {
-    private static final Path PAGE = Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/flags.md");
+    private static final Path PAGE =
+            Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/flags.md");
 
     private static final String HEADER = """
             # Flags and configuration keys
@@ -37,7 +38,9 @@ class FlagsPageTest {
     void pageMatchesDeclarations() throws IOException {
         String expected = page();
         if ("1".equals(System.getenv("KELP_WRITE_DOCS"))) Files.writeString(PAGE, expected);
-        assertThat(Files.readString(PAGE)).as("run this test with KELP_WRITE_DOCS=1 to regenerate the page").isEqualTo(expected);
+        assertThat(Files.readString(PAGE))
+                .as("run this test with KELP_WRITE_DOCS=1 to regenerate the page")
+                .isEqualTo(expected);
     }
 
     private static String page() {
@@ -48,17 +51,27 @@ class FlagsPageTest {
                 append(page, "weed " + command.name(), sentence(command.summary()), command.flags());
             }
         }
-        page.append("\n## Configuration keys\n\nKeys in `security.toml`, `master.toml`, `filer.toml` and the other" + " configuration files. `weed scaffold` prints the supported keys with comments. Environment" + " variables override the files.\n\n| Key | Variable | |\n|---|---|---|\n");
+        page.append("\n## Configuration keys\n\nKeys in `security.toml`, `master.toml`, `filer.toml` and the other"
+                + " configuration files. `weed scaffold` prints the supported keys with comments. Environment"
+                + " variables override the files.\n\n| Key | Variable | |\n|---|---|---|\n");
         for (KnownKey key : sorted(ConfigurationKeys.ALL.list())) {
             String variable = key.pattern().contains("*") ? "" : "`" + Configuration.variable(key.pattern()) + "`";
-            page.append("| `").append(key.pattern()).append("` | ").append(variable).append(" | ")
-                    .append(text(key.status())).append(" |\n");
+            page.append("| `")
+                    .append(key.pattern())
+                    .append("` | ")
+                    .append(variable)
+                    .append(" | ")
+                    .append(text(key.status()))
+                    .append(" |\n");
         }
         return page.toString();
     }
 
     private static List<KnownKey> sorted(List<KnownKey> keys) {
-        return keys.stream().sorted(Comparator.comparing(KnownKey::pattern)).distinct().toList();
+        return keys.stream()
+                .sorted(Comparator.comparing(KnownKey::pattern))
+                .distinct()
+                .toList();
     }
 
     private static String text(KnownKey.Status status) {
@@ -70,12 +83,22 @@ class FlagsPageTest {
     }
 
     private static void append(StringBuilder page, String title, String summary, FlagTable table) {
-        page.append("\n## ").append(title).append("\n\n").append(summary)
+        page.append("\n## ")
+                .append(title)
+                .append("\n\n")
+                .append(summary)
                 .append("\n\n| Flag | Variable | Default | |\n|---|---|---|---|\n");
         for (Flag flag : table.flags()) {
             String value = flag.defaultText().isEmpty() ? "" : "`" + flag.defaultText() + "`";
-            page.append("| `-").append(flag.name()).append("` | `").append(table.variable(flag)).append("` | ").append(value)
-                    .append(" | ").append((flag.help() + text(flag.support())).replace("|", "\\|")).append(" |\n");
+            page.append("| `-")
+                    .append(flag.name())
+                    .append("` | `")
+                    .append(table.variable(flag))
+                    .append("` | ")
+                    .append(value)
+                    .append(" | ")
+                    .append((flag.help() + text(flag.support())).replace("|", "\\|"))
+                    .append(" |\n");
         }
     }
 

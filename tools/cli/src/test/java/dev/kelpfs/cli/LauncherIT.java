@@ -85,7 +85,8 @@ class LauncherIT {
     private ProcessBuilder plan(Map<String, String> environment, String... arguments) {
         List<String> command = new ArrayList<>(List.of(root.resolve("weed").toString()));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("KELP_") || name.equals("JAVA_HOME"));
         builder.environment().put("KELP_JAVA_HOME", jdk.toString());
         builder.environment().put("PATH", tools + ":" + System.getenv("PATH"));
@@ -113,7 +114,8 @@ class LauncherIT {
     private List<String> builds() throws IOException {
         try (Stream<Path> entries = Files.list(root.resolve(".weed"))) {
             return entries.map(entry -> entry.getFileName().toString())
-                    .filter(name -> name.startsWith("dist-") || name.startsWith("new-")).toList();
+                    .filter(name -> name.startsWith("dist-") || name.startsWith("new-"))
+                    .toList();
         }
     }
 
@@ -138,10 +140,16 @@ class LauncherIT {
     @Test
     void searchesJavaHomeThenPath() throws Exception {
         Path other = jdk("other", "25", "echo other");
-        Map<String, String> home = Map.of("KELP_JAVA_HOME", "", "JAVA_HOME", other.toString(), "KELP_DIST", dist().toString());
+        Map<String, String> home =
+                Map.of("KELP_JAVA_HOME", "", "JAVA_HOME", other.toString(), "KELP_DIST", dist().toString());
         assertThat(run(home, "version").output()).isEqualTo("other\n");
-        Map<String, String> path = Map.of("KELP_JAVA_HOME", "", "PATH", other.resolve("bin") + ":" + System.getenv("PATH"),
-                "KELP_DIST", dist().toString());
+        Map<String, String> path = Map.of(
+                "KELP_JAVA_HOME",
+                "",
+                "PATH",
+                other.resolve("bin") + ":" + System.getenv("PATH"),
+                "KELP_DIST",
+                dist().toString());
         assertThat(run(path, "version").output()).isEqualTo("other\n");
     }
 
@@ -150,15 +158,22 @@ class LauncherIT {
         Process process = start(Map.of("KELP_DIST", dist().toString(), "JAVA_EXIT", "7"), "server", "-dir=a b", "");
         Result result = awaitExit(process);
         assertThat(result.code()).isEqualTo(7);
-        assertThat(result.output()).startsWith("pid " + process.pid() + "\n").endsWith("arg server\narg -dir=a b\narg \n");
+        assertThat(result.output())
+                .startsWith("pid " + process.pid() + "\n")
+                .endsWith("arg server\narg -dir=a b\narg \n");
     }
 
     @Test
     void userOptionsFollowPerCommandDefaults() throws Exception {
         Map<String, String> environment = Map.of("KELP_DIST", dist().toString(), "KELP_JAVA_OPTS", "-Xmx1g -Da=b");
         String server = run(environment, "-v=1", "server").output();
-        assertThat(server).containsSubsequence(
-                "arg --enable-native-access=ALL-UNNAMED", "arg -Xmx1g", "arg -Da=b", "arg dev.kelpfs.cli.Main", "arg -v=1");
+        assertThat(server)
+                .containsSubsequence(
+                        "arg --enable-native-access=ALL-UNNAMED",
+                        "arg -Xmx1g",
+                        "arg -Da=b",
+                        "arg dev.kelpfs.cli.Main",
+                        "arg -v=1");
         assertThat(server).doesNotContain("TieredStopAtLevel");
         assertThat(run(environment, "version").output()).contains("arg -XX:TieredStopAtLevel=1");
     }
@@ -166,14 +181,36 @@ class LauncherIT {
     @Test
     void largeHeapGetsLargerYoungGeneration() throws Exception {
         String dist = dist().toString();
-        Map<String, String> young = Map.of("-Xmx2000m", "200m", "-Da=b -Xmx3G", "307m", "-Xmx512m", "20m", "-Xmx2000000k", "20m",
-                "-Xmx4g -Xmx256m", "20m", "-Xmx08g", "20m", "-Xmxg", "20m", "-Xmx99999999999999999999m", "20m");
+        Map<String, String> young = Map.of(
+                "-Xmx2000m",
+                "200m",
+                "-Da=b -Xmx3G",
+                "307m",
+                "-Xmx512m",
+                "20m",
+                "-Xmx2000000k",
+                "20m",
+                "-Xmx4g -Xmx256m",
+                "20m",
+                "-Xmx08g",
+                "20m",
+                "-Xmxg",
+                "20m",
+                "-Xmx99999999999999999999m",
+                "20m");
         for (Map.Entry<String, String> each : young.entrySet()) {
-            String flags = run(Map.of("KELP_DIST", dist, "KELP_JAVA_OPTS", each.getKey()), "master").output();
-            assertThat(flags).as(each.getKey()).containsPattern("(?s)arg -XX:MaxNewSize=" + each.getValue() + "\n(?!.*MaxNewSize)");
+            String flags = run(Map.of("KELP_DIST", dist, "KELP_JAVA_OPTS", each.getKey()), "master")
+                    .output();
+            assertThat(flags)
+                    .as(each.getKey())
+                    .containsPattern("(?s)arg -XX:MaxNewSize=" + each.getValue() + "\n(?!.*MaxNewSize)");
         }
-        assertThat(run(Map.of("KELP_DIST", dist, "KELP_JAVA_OPTS", "-Xmx2000m"), "version").output()).doesNotContain("MaxNewSize");
-        assertThat(run(Map.of("KELP_DIST", dist)).output()).as("without a command").contains("arg dev.kelpfs.cli.Main");
+        assertThat(run(Map.of("KELP_DIST", dist, "KELP_JAVA_OPTS", "-Xmx2000m"), "version")
+                        .output())
+                .doesNotContain("MaxNewSize");
+        assertThat(run(Map.of("KELP_DIST", dist)).output())
+                .as("without a command")
+                .contains("arg dev.kelpfs.cli.Main");
     }
 
     @Test
@@ -190,7 +227,8 @@ class LauncherIT {
     @Test
     void usesExplicitDistributionAsIs() throws Exception {
         Path dist = dist();
-        assertThat(run(Map.of("KELP_DIST", dist.toString()), "version").output()).contains("arg " + dist + "/lib/kelp.jar\n");
+        assertThat(run(Map.of("KELP_DIST", dist.toString()), "version").output())
+                .contains("arg " + dist + "/lib/kelp.jar\n");
         assertThat(trace()).isEmpty();
         assertThat(root.resolve(".weed")).doesNotExist();
         Result wrong = run(Map.of("KELP_DIST", "/nowhere"), "version");
@@ -204,7 +242,8 @@ class LauncherIT {
         assertThat(run(make, "server").output()).contains("-XX:AOTCache=");
         assertThat(run(make, "server").output()).contains("-XX:AOTCache=");
         assertThat(trace()).containsExactly("trained");
-        assertThat(run(Map.of("KELP_DIST", dist().toString()), "server").output()).as("an older cache does not match this jar")
+        assertThat(run(Map.of("KELP_DIST", dist().toString()), "server").output())
+                .as("an older cache does not match this jar")
                 .doesNotContain("AOTCache");
     }
 
@@ -227,15 +266,20 @@ class LauncherIT {
     void createsCachesInBackgroundOnFirstRun() throws Exception {
         Path go = directory.resolve("go");
         Map<String, String> slow = Map.of("TRAINING_WAITS_FOR", go.toString());
-        assertThat(run(slow, "version").output()).contains("being created in the background", "arg version").doesNotContain("AOTCache");
-        assertThat(run(slow, "version").output()).as("only one process creates the caches").contains("arg version")
+        assertThat(run(slow, "version").output())
+                .contains("being created in the background", "arg version")
+                .doesNotContain("AOTCache");
+        assertThat(run(slow, "version").output())
+                .as("only one process creates the caches")
+                .contains("arg version")
                 .doesNotContain("background", "AOTCache");
         Files.createFile(go);
         awaitCaches();
         assertThat(trace()).containsExactly("built", "trained", "trained");
         assertThat(run(slow, "version").output()).contains("-XX:AOTCache=").doesNotContain("background");
         assertThat(run(slow, "server").output()).contains("-XX:AOTCache=").doesNotContain("background");
-        assertThat(run(Map.of("KELP_JAVA_OPTS", "-XX:+UseZGC"), "version").output()).as("the cache may be incompatible with another collector")
+        assertThat(run(Map.of("KELP_JAVA_OPTS", "-XX:+UseZGC"), "version").output())
+                .as("the cache may be incompatible with another collector")
                 .doesNotContain("AOTCache");
     }
 
@@ -247,7 +291,8 @@ class LauncherIT {
         assertThat(trace()).containsExactly("built", "trained", "trained");
 
         FileTime before = FileTime.from(Instant.now().minus(Duration.ofHours(2)));
-        try (Stream<Path> caches = Files.walk(root.resolve(".weed")).filter(file -> file.toString().endsWith(".aot"))) {
+        try (Stream<Path> caches =
+                Files.walk(root.resolve(".weed")).filter(file -> file.toString().endsWith(".aot"))) {
             for (Path cache : caches.toList()) Files.setLastModifiedTime(cache, before);
         }
         assertThat(run(Map.of(), "version").output()).contains("background");
@@ -275,10 +320,18 @@ class LauncherIT {
         try {
             for (int i = 0; i < 3; i++) {
                 outputs.add(directory.resolve("terminal" + i));
-                terminals.add(plan(Map.of("BUILD_WAITS_FOR", go.toString()), "server").redirectOutput(outputs.get(i).toFile()).start());
+                terminals.add(plan(Map.of("BUILD_WAITS_FOR", go.toString()), "server")
+                        .redirectOutput(outputs.get(i).toFile())
+                        .start());
             }
-            Await.until("two wait for the third", Await.MAX_TIMEOUT, () -> count(outputs, "another terminal is at work") == 2);
-            Await.until("all report progress", Await.MAX_TIMEOUT, () -> count(outputs, "building, once: core (2 of 15)") == 3);
+            Await.until(
+                    "two wait for the third",
+                    Await.MAX_TIMEOUT,
+                    () -> count(outputs, "another terminal is at work") == 2);
+            Await.until(
+                    "all report progress",
+                    Await.MAX_TIMEOUT,
+                    () -> count(outputs, "building, once: core (2 of 15)") == 3);
         } finally {
             Files.createFile(go);
         }
@@ -305,7 +358,9 @@ class LauncherIT {
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.output()).contains("[ERROR] no such symbol", "the build failed", "build.log");
         assertThat(builds()).isEmpty();
-        assertThat(run(Map.of(), "version").code()).as("the next attempt rebuilds").isZero();
+        assertThat(run(Map.of(), "version").code())
+                .as("the next attempt rebuilds")
+                .isZero();
     }
 
     @Test
@@ -322,7 +377,10 @@ class LauncherIT {
     void reportsMissingMaven() throws Exception {
         Path few = Files.createDirectories(directory.resolve("few"));
         for (String tool : "dirname readlink find cksum sort tr mkdir flock cat date head".split(" ")) {
-            Path real = Stream.of("/usr/bin/", "/bin/").map(place -> Path.of(place + tool)).filter(Files::exists).findFirst()
+            Path real = Stream.of("/usr/bin/", "/bin/")
+                    .map(place -> Path.of(place + tool))
+                    .filter(Files::exists)
+                    .findFirst()
                     .orElseThrow();
             Files.createSymbolicLink(few.resolve(tool), real);
         }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
  * regenerate it.
  */
 class PermissionsPageTest {
-    private static final Path PAGE = Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/permissions.md");
+    private static final Path PAGE =
+            Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/permissions.md");
     private static final int MEBIBYTE = 1 << 20;
 
     private static final String HEADER = """
@@ -64,7 +65,9 @@ class PermissionsPageTest {
     void pageMatchesTables() throws IOException {
         String expected = page();
         if ("1".equals(System.getenv("KELP_WRITE_DOCS"))) Files.writeString(PAGE, expected);
-        assertThat(Files.readString(PAGE)).as("run this test with KELP_WRITE_DOCS=1 to regenerate the page").isEqualTo(expected);
+        assertThat(Files.readString(PAGE))
+                .as("run this test with KELP_WRITE_DOCS=1 to regenerate the page")
+                .isEqualTo(expected);
     }
 
     private static String page() {
@@ -72,21 +75,49 @@ class PermissionsPageTest {
         PermissionTables.routes().forEach((kind, routes) -> {
             page.append("\n### ").append(Character.toUpperCase(kind.charAt(0))).append(kind.substring(1));
             page.append("\n\n| Allowed callers | Paths |\n|---|---|\n");
-            routes.values().stream().distinct().forEach(callers -> page.append("| ").append(callers).append(" | ").append(
-                    routes.keySet().stream().filter(path -> routes.get(path).equals(callers)).map(path -> "`" + path + "`")
-                            .collect(Collectors.joining(", "))).append(" |\n"));
+            routes.values().stream()
+                    .distinct()
+                    .forEach(callers -> page.append("| ")
+                            .append(callers)
+                            .append(" | ")
+                            .append(routes.keySet().stream()
+                                    .filter(path -> routes.get(path).equals(callers))
+                                    .map(path -> "`" + path + "`")
+                                    .collect(Collectors.joining(", ")))
+                            .append(" |\n"));
         });
         page.append(RPC);
-        PermissionTables.methods().forEach((service, methods) -> page.append("| `").append(service).append("` | ")
-                .append(methods.stream().map(PermissionsPageTest::text).collect(Collectors.joining(", "))).append(" |\n"));
+        PermissionTables.methods()
+                .forEach((service, methods) -> page.append("| `")
+                        .append(service)
+                        .append("` | ")
+                        .append(methods.stream().map(PermissionsPageTest::text).collect(Collectors.joining(", ")))
+                        .append(" |\n"));
         page.append(S3);
-        List<S3Operation> operations = Arrays.stream(S3Operation.values()).filter(S3Operation::isRequest).toList();
-        operations.stream().map(S3Operation::policyAction).distinct().sorted(Comparator.naturalOrder()).forEach(action -> {
-            List<S3Operation> allowed = operations.stream().filter(each -> each.policyAction().equals(action)).toList();
-            page.append("| `").append(action).append("` | ")
-                    .append(allowed.stream().map(each -> each.action().text()).distinct().collect(Collectors.joining(", "))).append(" | ")
-                    .append(allowed.stream().map(PermissionsPageTest::name).collect(Collectors.joining(", "))).append(" |\n");
-        });
+        List<S3Operation> operations = Arrays.stream(S3Operation.values())
+                .filter(S3Operation::isRequest)
+                .toList();
+        operations.stream()
+                .map(S3Operation::policyAction)
+                .distinct()
+                .sorted(Comparator.naturalOrder())
+                .forEach(action -> {
+                    List<S3Operation> allowed = operations.stream()
+                            .filter(each -> each.policyAction().equals(action))
+                            .toList();
+                    page.append("| `")
+                            .append(action)
+                            .append("` | ")
+                            .append(allowed.stream()
+                                    .map(each -> each.action().text())
+                                    .distinct()
+                                    .collect(Collectors.joining(", ")))
+                            .append(" | ")
+                            .append(allowed.stream()
+                                    .map(PermissionsPageTest::name)
+                                    .collect(Collectors.joining(", ")))
+                            .append(" |\n");
+                });
         return page.toString();
     }
 
@@ -98,7 +129,8 @@ class PermissionsPageTest {
 
     /** Returns the name used in the API reference, such as GetObject for GET_OBJECT. */
     private static String name(S3Operation operation) {
-        return Arrays.stream(operation.name().split("_")).map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+        return Arrays.stream(operation.name().split("_"))
+                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining());
     }
 }

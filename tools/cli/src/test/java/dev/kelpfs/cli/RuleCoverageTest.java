@@ -18,18 +18,59 @@ class RuleCoverageTest {
      * library).
      */
     private static final Set<String> MODIFYING_COMMANDS = Set.of(
-            "mini", "server", "filer", "s3", "s3.rewrap", "webdav", "sftp", "mount", "fuse", "shell", "filer.copy", "filer.sync",
-            "filer.backup", "filer.replicate", "filer.remote.sync", "filer.remote.gateway", "filer.import", "filer.migrate", "admin");
+            "mini",
+            "server",
+            "filer",
+            "s3",
+            "s3.rewrap",
+            "webdav",
+            "sftp",
+            "mount",
+            "fuse",
+            "shell",
+            "filer.copy",
+            "filer.sync",
+            "filer.backup",
+            "filer.replicate",
+            "filer.remote.sync",
+            "filer.remote.gateway",
+            "filer.import",
+            "filer.migrate",
+            "admin");
 
     private static final Set<String> NON_MODIFYING_COMMANDS = Set.of(
-            "master", "master.follower", "volume", "filer.sync.verify", "cluster.backup", "cluster.restore", "upload", "download",
-            "filer.cat", "filer.meta.tail", "filer.meta.backup", "benchmark", "scaffold", "autocomplete", "autocomplete.uninstall",
-            "fix", "backup", "compact", "export", "version", "why");
+            "master",
+            "master.follower",
+            "volume",
+            "filer.sync.verify",
+            "cluster.backup",
+            "cluster.restore",
+            "upload",
+            "download",
+            "filer.cat",
+            "filer.meta.tail",
+            "filer.meta.backup",
+            "benchmark",
+            "scaffold",
+            "autocomplete",
+            "autocomplete.uninstall",
+            "fix",
+            "backup",
+            "compact",
+            "export",
+            "version",
+            "why");
 
     @Test
     void everyCommandThatModifiesFilesIsCovered() {
-        List<String> commands = Commands.all().stream().filter(Command::isSupported).map(Command::name).toList();
-        assertThat(commands).as("if the new command modifies files, add a protocol adapter to RulesIT")
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(MODIFYING_COMMANDS.stream(), NON_MODIFYING_COMMANDS.stream()).toList());
+        List<String> commands = Commands.all().stream()
+                .filter(Command::isSupported)
+                .map(Command::name)
+                .toList();
+        assertThat(commands)
+                .as("if the new command modifies files, add a protocol adapter to RulesIT")
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(MODIFYING_COMMANDS.stream(), NON_MODIFYING_COMMANDS.stream())
+                                .toList());
     }
 }

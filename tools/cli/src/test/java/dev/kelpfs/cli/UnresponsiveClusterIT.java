@@ -66,10 +66,28 @@ class UnresponsiveClusterIT {
 
     /** Servers also wait for each other; the system tests start them in any order. */
     private static final Set<String> SERVERS = Set.of(
-            "mini", "server", "master", "master.follower", "volume", "filer", "s3", "webdav", "sftp", "mount", "fuse", "admin");
+            "mini",
+            "server",
+            "master",
+            "master.follower",
+            "volume",
+            "filer",
+            "s3",
+            "webdav",
+            "sftp",
+            "mount",
+            "fuse",
+            "admin");
 
     private static final Set<String> OFFLINE = Set.of(
-            "autocomplete", "autocomplete.uninstall", "compact", "export", "filer.import", "fix", "scaffold", "version");
+            "autocomplete",
+            "autocomplete.uninstall",
+            "compact",
+            "export",
+            "filer.import",
+            "fix",
+            "scaffold",
+            "version");
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, FakeWorld> worlds = new TreeMap<>();
@@ -96,8 +114,10 @@ class UnresponsiveClusterIT {
 
     @Test
     void everyCommandIsClassified() {
-        assertThat(Commands.all().stream().filter(Command::isSupported).map(Command::name)).containsExactlyInAnyOrderElementsOf(
-                Stream.of(TOOLS.keySet(), FOLLOWERS.keySet(), SERVERS, OFFLINE).flatMap(Set::stream).toList());
+        assertThat(Commands.all().stream().filter(Command::isSupported).map(Command::name))
+                .containsExactlyInAnyOrderElementsOf(Stream.of(TOOLS.keySet(), FOLLOWERS.keySet(), SERVERS, OFFLINE)
+                        .flatMap(Set::stream)
+                        .toList());
     }
 
     @Test
@@ -110,7 +130,8 @@ class UnresponsiveClusterIT {
             FakeWorld world = worlds.get(end.getKey());
             try {
                 softly.assertThat(end.getValue().get(Math.max(1, deadline - System.nanoTime()), TimeUnit.NANOSECONDS))
-                        .as("%s: %s", end.getKey(), world.err()).isEqualTo(ExitCode.FAILED);
+                        .as("%s: %s", end.getKey(), world.err())
+                        .isEqualTo(ExitCode.FAILED);
                 softly.assertThat(world.err() + world.out()).as(end.getKey()).contains(address());
             } catch (TimeoutException timeout) {
                 softly.fail(end.getKey() + " did not exit; output: " + world.err());
@@ -123,7 +144,10 @@ class UnresponsiveClusterIT {
     void followersReportAwaitedServer() throws Exception {
         for (Map.Entry<String, List<String>> follower : FOLLOWERS.entrySet()) start(follower);
         for (Map.Entry<String, FakeWorld> world : worlds.entrySet()) {
-            Await.until(world.getKey() + " reports the filer address", Await.MAX_TIMEOUT, () -> world.getValue().err().contains(address()));
+            Await.until(
+                    world.getKey() + " reports the filer address",
+                    Await.MAX_TIMEOUT,
+                    () -> world.getValue().err().contains(address()));
         }
     }
 
@@ -133,13 +157,20 @@ class UnresponsiveClusterIT {
         FakeWorld world = new FakeWorld();
         world.textFiles.put(file, store);
         world.in = "volume.list\n";
-        world.textFiles.put("./replication.toml", "[sink.local]\nenabled = true\ndirectory = \"/\"\n"
-                + "[source.filer]\ngrpcAddress = \"" + address() + "." + grpc.getLocalPort() + "\"\n");
-        world.textFiles.put("./notification.toml",
+        world.textFiles.put(
+                "./replication.toml",
+                "[sink.local]\nenabled = true\ndirectory = \"/\"\n" + "[source.filer]\ngrpcAddress = \"" + address()
+                        + "." + grpc.getLocalPort() + "\"\n");
+        world.textFiles.put(
+                "./notification.toml",
                 "[notification.kafka]\nenabled = true\nhosts = [\"" + address() + "\"]\ntopic = \"changes\"\n");
         worlds.put(command.getKey(), world);
-        String[] line = Stream.concat(Stream.of(command.getKey()), command.getValue().stream().map(argument -> argument
-                .replace("SILENT", address() + "." + grpc.getLocalPort()).replace("FILE", file).replace("HERE", directory.toString())))
+        String[] line = Stream.concat(
+                        Stream.of(command.getKey()),
+                        command.getValue().stream()
+                                .map(argument -> argument.replace("SILENT", address() + "." + grpc.getLocalPort())
+                                        .replace("FILE", file)
+                                        .replace("HERE", directory.toString())))
                 .toArray(String[]::new);
         return threads.submit(() -> world.run(line));
     }

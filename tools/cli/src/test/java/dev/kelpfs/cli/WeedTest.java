@@ -23,33 +23,48 @@ class WeedTest {
         ExitCode code = argument.isEmpty() ? run() : run(argument);
         assertThat(code).isEqualTo(ExitCode.USAGE);
         assertThat(world.out()).isEmpty();
-        assertThat(world.err()).contains("    server  ", "    filer  ", "weed help -all").doesNotContain("-logtostderr");
+        assertThat(world.err())
+                .contains("    server  ", "    filer  ", "weed help -all")
+                .doesNotContain("-logtostderr");
     }
 
     @Test
     void helpListsTheCommandsOnStdout() {
         assertThat(run("help")).isEqualTo(ExitCode.OK);
-        assertThat(world.out()).contains("    server  ", " filer.remote.sync").doesNotContain("-logtostderr", "mq.kafka.gateway");
-        assertThat(world.out().lines()).as("fits on one screen").hasSizeLessThan(50).allMatch(line -> line.length() <= 100);
+        assertThat(world.out())
+                .contains("    server  ", " filer.remote.sync")
+                .doesNotContain("-logtostderr", "mq.kafka.gateway");
+        assertThat(world.out().lines())
+                .as("fits on one screen")
+                .hasSizeLessThan(50)
+                .allMatch(line -> line.length() <= 100);
         assertThat(world.err()).isEmpty();
         assertThat(run("help", "-all")).isEqualTo(ExitCode.OK);
-        assertThat(world.out()).contains("    mq.kafka.gateway  ", "    filer.remote.sync  ", "-config_dir string", "-options");
+        assertThat(world.out())
+                .contains("    mq.kafka.gateway  ", "    filer.remote.sync  ", "-config_dir string", "-options");
     }
 
     @Test
     void eachCommandBelongsToOneTask() {
         assertThat(HelpText.tasks().values().stream().flatMap(List::stream))
-                .containsExactlyInAnyOrderElementsOf(Commands.all().stream().filter(Command::isSupported).map(Command::name).toList());
+                .containsExactlyInAnyOrderElementsOf(Commands.all().stream()
+                        .filter(Command::isSupported)
+                        .map(Command::name)
+                        .toList());
     }
 
     @Test
     void serverHelpFitsOneScreenAndPointsToFullHelp() {
         for (Command command : Commands.all()) {
-            List<String> known = command.flags().flags().stream().map(Flag::name).toList();
+            List<String> known =
+                    command.flags().flags().stream().map(Flag::name).toList();
             assertThat(known).as(command.name()).containsAll(command.commonFlags());
         }
         assertThat(run("help", "server")).isEqualTo(ExitCode.OK);
-        assertThat(world.err()).startsWith("  -dir string\n").contains("'weed help server -all'").doesNotContain("-volume.compactionMBps");
+        assertThat(world.err())
+                .startsWith("  -dir string\n")
+                .contains("'weed help server -all'")
+                .doesNotContain("-volume.compactionMBps");
         assertThat((world.out() + world.err()).lines().count()).isLessThan(50);
         assertThat(run("help", "server", "-all")).isEqualTo(ExitCode.OK);
         assertThat(world.err()).contains("-volume.compactionMBps");
@@ -59,13 +74,17 @@ class WeedTest {
     void commandHelpPrintsTextToStdoutAndFlagsToStderr() {
         assertThat(run("help", "volume", "-all")).isEqualTo(ExitCode.OK);
         assertThat(world.out()).startsWith("Usage: weed volume ");
-        assertThat(world.err()).startsWith("  -compactionMBps int\n").contains("  -max string\n").doesNotContain("-options");
+        assertThat(world.err())
+                .startsWith("  -compactionMBps int\n")
+                .contains("  -max string\n")
+                .doesNotContain("-options");
     }
 
     @Test
     void reportsUnknownHelpTopics() {
-        for (String[] line : List.of(new String[] {"help", "volumes"}, new String[] {"help", "help"},
-                new String[] {"help", "volume", "master"})) {
+        for (String[] line : List.of(new String[] {"help", "volumes"}, new String[] {"help", "help"}, new String[] {
+            "help", "volume", "master"
+        })) {
             assertThat(run(line)).isEqualTo(ExitCode.USAGE);
         }
         assertThat(world.err()).contains("\"volumes\"", "\"help\"", "\"volume master\"");
@@ -75,15 +94,39 @@ class WeedTest {
     @Test
     void unknownSubcommandSuggestsClosestMatch() {
         assertThat(run("sever")).isEqualTo(ExitCode.USAGE);
-        assertThat(world.err()).startsWith("weed: unknown subcommand \"sever\"\n").contains("Did you mean server?", "weed help");
+        assertThat(world.err())
+                .startsWith("weed: unknown subcommand \"sever\"\n")
+                .contains("Did you mean server?", "weed help");
     }
 
     @Test
     void recognizesEverySeaweedSubcommand() {
-        for (String name : List.of("mini", "admin", "worker", "s3", "iam", "webdav", "sftp", "mount",
-                "fuse", "mq.broker", "mq.agent", "mq.kafka.gateway", "filer.copy",
-                "filer.cat", "filer.meta.tail", "filer.meta.scan", "backup", "filer.backup", "filer.meta.backup", "filer.sync",
-                "filer.sync.verify", "filer.remote.sync", "filer.remote.gateway", "filer.replicate", "update")) {
+        for (String name : List.of(
+                "mini",
+                "admin",
+                "worker",
+                "s3",
+                "iam",
+                "webdav",
+                "sftp",
+                "mount",
+                "fuse",
+                "mq.broker",
+                "mq.agent",
+                "mq.kafka.gateway",
+                "filer.copy",
+                "filer.cat",
+                "filer.meta.tail",
+                "filer.meta.scan",
+                "backup",
+                "filer.backup",
+                "filer.meta.backup",
+                "filer.sync",
+                "filer.sync.verify",
+                "filer.remote.sync",
+                "filer.remote.gateway",
+                "filer.replicate",
+                "update")) {
             FakeWorld fresh = new FakeWorld();
             ExitCode code = new Weed(Commands.all(), fresh.context()).run(List.of(name, "-any=1"));
             assertThat(code).as(name).isEqualTo(ExitCode.USAGE);
@@ -94,16 +137,20 @@ class WeedTest {
     @Test
     void unknownFlagPrintsErrorThenUsage() {
         assertThat(run("server", "-volume.prot=1")).isEqualTo(ExitCode.USAGE);
-        assertThat(world.err()).startsWith(
-                "flag provided but not defined: -volume.prot\ndid you mean -volume.port?\nExample: weed server ");
+        assertThat(world.err())
+                .startsWith(
+                        "flag provided but not defined: -volume.prot\ndid you mean -volume.port?\nExample: weed server ");
         assertThat(world.err()).containsSubsequence("Default Usage:", "  -volume.port int", "Description:");
-        assertThat(world.err()).endsWith("weed: flag provided but not defined: -volume.prot; did you mean -volume.port?\n");
+        assertThat(world.err())
+                .endsWith("weed: flag provided but not defined: -volume.prot; did you mean -volume.port?\n");
     }
 
     @Test
     void helpFlagIsUsageError() {
         assertThat(run("master", "-h")).isEqualTo(ExitCode.USAGE);
-        assertThat(world.err()).startsWith("Example: weed master ").contains("  -mdir string", "'weed help master -all'");
+        assertThat(world.err())
+                .startsWith("Example: weed master ")
+                .contains("  -mdir string", "'weed help master -all'");
         assertThat(world.out()).isEmpty();
     }
 
@@ -118,7 +165,12 @@ class WeedTest {
         assertThat(run("-stderrthreshold=LOUD", "version")).isEqualTo(ExitCode.USAGE);
         assertThat(run("-vmodule=Topology", "version")).isEqualTo(ExitCode.USAGE);
         assertThat(run("-log_max_files=0", "version")).isEqualTo(ExitCode.USAGE);
-        assertThat(world.err()).contains("-stderrthreshold must be", "-vmodule items must look like", "-log_max_files must be", "  -config_dir string");
+        assertThat(world.err())
+                .contains(
+                        "-stderrthreshold must be",
+                        "-vmodule items must look like",
+                        "-log_max_files must be",
+                        "  -config_dir string");
     }
 
     @Test
@@ -153,7 +205,8 @@ class WeedTest {
     @Test
     void startupFailureLogsOneFatalLine() {
         assertThat(run("master", "-port=70000")).isEqualTo(ExitCode.FATAL);
-        assertThat(world.err()).matches("F\\d{4} [\\d:.]+ Weed\\.java:\\d+ -port must be between 1 and 65535, got 70000\n");
+        assertThat(world.err())
+                .matches("F\\d{4} [\\d:.]+ Weed\\.java:\\d+ -port must be between 1 and 65535, got 70000\n");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 record ClusterBucketStats(ClusterWatch cluster, FileTree files) implements BucketPages.BucketStats {
     /** Bounds the listing, which also includes any files stored alongside the buckets. */
     private static final int MAX_ENTRIES = 1000;
+
     private static final int PAGE_SIZE = 200;
 
     @Override
@@ -23,7 +24,9 @@ record ClusterBucketStats(ClusterWatch cluster, FileTree files) implements Bucke
 
     @Override
     public OptionalLong quota(String bucket) throws IOException {
-        long quota = files.find(files.buckets().child(bucket)).map(entry -> entry.getQuota()).orElse(0L);
+        long quota = files.find(files.buckets().child(bucket))
+                .map(entry -> entry.getQuota())
+                .orElse(0L);
         return quota > 0 ? OptionalLong.of(quota) : OptionalLong.empty();
     }
 

@@ -5,8 +5,8 @@ import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSessions;
 import dev.kelpfs.console.page.Notices;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.HttpException;
@@ -51,7 +51,13 @@ final class Console implements BlockingHandler {
         void add(PageContext context, String result);
     }
 
-    Console(List<Page> pages, LoginSessions sessions, LoginPages logins, AuditLog auditLog, Rules rules, InstantSource clock) {
+    Console(
+            List<Page> pages,
+            LoginSessions sessions,
+            LoginPages logins,
+            AuditLog auditLog,
+            Rules rules,
+            InstantSource clock) {
         this.pages = List.copyOf(pages);
         this.sessions = sessions;
         this.logins = logins;
@@ -65,33 +71,44 @@ final class Console implements BlockingHandler {
         rules.proxies.clean(request);
         String full = request.path();
         if (!rules.prefix.isEmpty() && full.equals(rules.prefix)) return PageContext.redirect(rules.prefix + "/");
-        String path = full.startsWith(rules.prefix + "/") ? full.substring(rules.prefix.length() + 1) : full.substring(1);
-        if (!request.isRead() && !request.method().name().equals("POST")) throw new HttpException(405, "method not allowed: expected GET, HEAD or POST, got " + request.method());
+        String path =
+                full.startsWith(rules.prefix + "/") ? full.substring(rules.prefix.length() + 1) : full.substring(1);
+        if (!request.isRead() && !request.method().name().equals("POST"))
+            throw new HttpException(405, "method not allowed: expected GET, HEAD or POST, got " + request.method());
         if (!request.isRead()) requireOriginHeader(request);
         if (LoginPages.has(path)) return logins.respond(path, request);
         Optional<LoginSession> session;
         try {
             session = sessions.of(request);
         } catch (IOException unreachable) {
-            return PageLayout.small(503, "Cannot verify your session", Html.of("""
+            return PageLayout.small(
+                    503,
+                    "Cannot verify your session",
+                    Html.of("""
                     <p class="problem" role="alert">Your session could not be verified because the identity provider is unreachable:
                     {}</p>
                     <p>Try again, or <a href="{}">log in with an access key</a>.</p>
                     """, String.valueOf(unreachable.getMessage()), "./" + pathToRoot(path) + LoginPages.PATH));
         }
         if (session.isEmpty()) {
-            if (request.isRead() && !isScriptRequest(request)) return PageContext.redirect(pathToRoot(path) + LoginPages.PATH);
+            if (request.isRead() && !isScriptRequest(request))
+                return PageContext.redirect(pathToRoot(path) + LoginPages.PATH);
             throw new HttpException(401, "your session has expired; log in and try again");
         }
         if (path.equals("logout") && !request.isRead()) return logins.logout(session.get());
-        Optional<Page> page = pages.stream().filter(each -> each.path().equals(path) && each.allowed().test(session.get())).findFirst();
+        Optional<Page> page = pages.stream()
+                .filter(each -> each.path().equals(path) && each.allowed().test(session.get()))
+                .findFirst();
         if (page.isEmpty()) {
             // Users without cluster permissions land on their bucket list.
             if (path.isEmpty()) return PageContext.redirect("buckets");
-            return PageLayout.small(404, "Page not found", Html.of("<p><a href=\"{}\">Go to the home page</a></p>",
-                    "./" + pathToRoot(path)));
+            return PageLayout.small(
+                    404,
+                    "Page not found",
+                    Html.of("<p><a href=\"{}\">Go to the home page</a></p>", "./" + pathToRoot(path)));
         }
-        return respond(new PageContext(request, session.get(), pages, page.get(), notices, clock.instant()), page.get());
+        return respond(
+                new PageContext(request, session.get(), pages, page.get(), notices, clock.instant()), page.get());
     }
 
     /** Returns the relative path from a request path's directory to the console root, where all pages are. */
@@ -101,8 +118,8 @@ final class Console implements BlockingHandler {
 
     private Response respond(PageContext context, Page page) throws IOException {
         try {
-            if (context.isChange() && rules.isReadOnly) throw new HttpException(403,
-                    "the console is read-only; it was started with -readOnly");
+            if (context.isChange() && rules.isReadOnly)
+                throw new HttpException(403, "the console is read-only; it was started with -readOnly");
             Response response = page.handler().handle(context);
             if (!context.change().isEmpty()) auditLog.add(context, "done");
             return response;
@@ -119,10 +136,20 @@ final class Console implements BlockingHandler {
     private Response failed(PageContext context, int status, String reason) {
         if (!context.change().isEmpty()) auditLog.add(context, reason);
         if (isScriptRequest(context.request())) return PageLayout.withSecurityHeaders(Response.error(status, reason));
-        return context.show(status, context.isChange() ? "Request failed" : "Cannot load this page", "", Html.of("""
+        return context.show(
+                status,
+                context.isChange() ? "Request failed" : "Cannot load this page",
+                "",
+                Html.of(
+                        """
                 <p class="problem" role="alert">{}</p>
                 <p><a href="{}">Back</a></p>
-                """, reason, context.request().header("referer").filter(from -> from.matches("https?://.*")).orElse("./")));
+                """,
+                        reason,
+                        context.request()
+                                .header("referer")
+                                .filter(from -> from.matches("https?://.*"))
+                                .orElse("./")));
     }
 
     /** Returns whether the request comes from a script, which displays errors itself. */
@@ -135,7 +162,10 @@ final class Console implements BlockingHandler {
      * cross-origin requests; this rejects those that omit the headers.
      */
     private static void requireOriginHeader(Request request) {
-        if (request.header("origin").isPresent() || request.header("sec-fetch-site").isPresent()) return;
-        throw new HttpException(403, "changes are only accepted from console pages; applications should use the S3 gateway or weed shell");
+        if (request.header("origin").isPresent()
+                || request.header("sec-fetch-site").isPresent()) return;
+        throw new HttpException(
+                403,
+                "changes are only accepted from console pages; applications should use the S3 gateway or weed shell");
     }
 }

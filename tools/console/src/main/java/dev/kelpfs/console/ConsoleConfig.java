@@ -20,8 +20,13 @@ import java.util.function.Supplier;
  * @param directory directory for chart history; empty to not persist it
  */
 public record ConsoleConfig(
-        ServerSettings server, Identities identities, List<ServerAddress> masters, Supplier<Optional<URI>> gateway,
-        Optional<URI> publicGateway, Optional<Path> directory, Options options) {
+        ServerSettings server,
+        Identities identities,
+        List<ServerAddress> masters,
+        Supplier<Optional<URI>> gateway,
+        Optional<URI> publicGateway,
+        Optional<Path> directory,
+        Options options) {
     public ConsoleConfig {
         masters = List.copyOf(masters);
     }

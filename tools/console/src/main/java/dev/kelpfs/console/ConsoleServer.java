@@ -2,8 +2,8 @@ package dev.kelpfs.console;
 
 import dev.kelpfs.console.bucket.BrowserUploads;
 import dev.kelpfs.console.bucket.BucketPages;
-import dev.kelpfs.console.bucket.BucketPolicy;
 import dev.kelpfs.console.bucket.BucketPermissions;
+import dev.kelpfs.console.bucket.BucketPolicy;
 import dev.kelpfs.console.bucket.ObjectList;
 import dev.kelpfs.console.bucket.ObjectPages;
 import dev.kelpfs.console.bucket.SettingsPage;
@@ -77,6 +77,7 @@ public final class ConsoleServer {
     private static final Duration MASTERS_WAIT = Duration.ofSeconds(5);
     /** How long startup waits for the masters, since all servers in a cluster may start at the same time. */
     private static final Duration START_WAIT = Duration.ofMinutes(2);
+
     private static final int ASSET_SECONDS = 60;
 
     private final Server server;
@@ -92,7 +93,8 @@ public final class ConsoleServer {
      *
      * @throws IOException if the port cannot be bound or the identities cannot be read
      */
-    public static ConsoleServer start(ConsoleConfig config, LocalFiles files, ServerEnvironment environment) throws IOException {
+    public static ConsoleServer start(ConsoleConfig config, LocalFiles files, ServerEnvironment environment)
+            throws IOException {
         return start(config, new LocalFileTree(files), environment);
     }
 
@@ -103,18 +105,23 @@ public final class ConsoleServer {
      *     through the masters
      * @throws IOException if no filer responds or the port cannot be bound
      */
-    public static ConsoleServer start(ConsoleConfig config, List<ServerAddress> filers, ServerEnvironment environment) throws IOException {
+    public static ConsoleServer start(ConsoleConfig config, List<ServerAddress> filers, ServerEnvironment environment)
+            throws IOException {
         ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
-        ClientTls tls = new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
+        ClientTls tls =
+                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
         TokenKey reads = new AccessControl(config.server().security(), environment.clock()).volumeReads();
         List<ServerAddress> known = filers;
         if (known.isEmpty()) {
             try (RpcChannels channels = new RpcChannels(environment.rpc(), tls)) {
                 known = ServerDiscovery.of(masters(config, channels, environment, START_WAIT), "filer");
             }
-            if (known.isEmpty()) throw new IOException("no filer is registered with the masters, and the console requires one;" + " start one with weed filer");
+            if (known.isEmpty())
+                throw new IOException("no filer is registered with the masters, and the console requires one;"
+                        + " start one with weed filer");
         }
-        RemoteFileTree remote = RemoteFileTree.connect(FilerClientOptions.of(known).withTls(tls), id -> reads.sign(id.toString()));
+        RemoteFileTree remote =
+                RemoteFileTree.connect(FilerClientOptions.of(known).withTls(tls), id -> reads.sign(id.toString()));
         try {
             return start(config, remote, environment);
         } catch (IOException | RuntimeException failed) {
@@ -123,21 +130,31 @@ public final class ConsoleServer {
         }
     }
 
-    private static MasterRpc masters(ConsoleConfig config, RpcChannels channels, ServerEnvironment environment, Duration wait) {
+    private static MasterRpc masters(
+            ConsoleConfig config, RpcChannels channels, ServerEnvironment environment, Duration wait) {
         return new MasterRpc(config.masters(), channels, environment.ticker(), Sleeper.sleeping(), wait);
     }
 
-    private static ConsoleServer start(ConsoleConfig config, FileTree files, ServerEnvironment environment) throws IOException {
-        StoredIdentities identities = StoredIdentities.open(files, config.identities(), environment.clock(), environment.random());
+    private static ConsoleServer start(ConsoleConfig config, FileTree files, ServerEnvironment environment)
+            throws IOException {
+        StoredIdentities identities =
+                StoredIdentities.open(files, config.identities(), environment.clock(), environment.random());
         LoginLinks links = new LoginLinks(environment.clock(), environment.random());
-        Server server = Server.start(KIND, config.server(), environment, builder -> wire(builder, config, files, identities, links));
+        Server server = Server.start(
+                KIND, config.server(), environment, builder -> wire(builder, config, files, identities, links));
         String scheme = environment.tls().http().isPresent() ? "https://" : "http://";
-        Optional<String> link = identities.get().administrator().map(AccessKey::id).map(links::add)
-                .map(token -> scheme + server.address().http() + config.options().urlPrefix() + "/login?link=" + token);
+        Optional<String> link = identities
+                .get()
+                .administrator()
+                .map(AccessKey::id)
+                .map(links::add)
+                .map(token ->
+                        scheme + server.address().http() + config.options().urlPrefix() + "/login?link=" + token);
         return new ConsoleServer(server, link);
     }
 
-    private static void wire(ServerBuilder server, ConsoleConfig config, FileTree files, StoredIdentities identities, LoginLinks links)
+    private static void wire(
+            ServerBuilder server, ConsoleConfig config, FileTree files, StoredIdentities identities, LoginLinks links)
             throws IOException {
         ServerEnvironment environment = server.environment();
         if (files instanceof AutoCloseable remote) server.addPart(remote);
@@ -145,13 +162,23 @@ public final class ConsoleServer {
         ClusterWatch cluster = new ClusterWatch(masters, new VolumeServerRpc(server.channels()), environment);
         EventLog events = new EventLog(files);
         cluster.onChange((before, now) -> ClusterEvents.between(before, now).forEach(events::add));
-        Jobs jobs = new Jobs(server, config.masters(), job -> events.add(new Event(environment.clock().instant(), job.user(), "",
-                job.command(), job.result().filter(Job.Result::isDone).isPresent() ? "done" : job.lastLine())));
+        Jobs jobs = new Jobs(
+                server,
+                config.masters(),
+                job -> events.add(new Event(
+                        environment.clock().instant(),
+                        job.user(),
+                        "",
+                        job.command(),
+                        job.result().filter(Job.Result::isDone).isPresent() ? "done" : job.lastLine())));
         Measurements measurements = server.addPart(Measurements.start(
-                environment, config.directory().map(directory -> directory.resolve("console-history")), 
-                new ClusterRequests(masters, server.channels(), cluster)::read, cluster::measure));
+                environment,
+                config.directory().map(directory -> directory.resolve("console-history")),
+                new ClusterRequests(masters, server.channels(), cluster)::read,
+                cluster::measure));
         ServerDiscovery others = new ServerDiscovery(masters, environment.ticker());
-        UserStorage storage = server.addPart(new UserStorage(() -> config.gateway().get().or(others::gateway)));
+        UserStorage storage =
+                server.addPart(new UserStorage(() -> config.gateway().get().or(others::gateway)));
         List<Page> pages = new ArrayList<>();
         pages.add(new OverviewPage(cluster, measurements.history()).page());
         pages.add(new ServersPage(cluster, masters).page());
@@ -163,19 +190,40 @@ public final class ConsoleServer {
         ClusterBucketStats stats = new ClusterBucketStats(cluster, files);
         BucketPermissions permissions = new BucketPermissions(files);
         pages.addAll(new BucketPages(storage, stats, permissions).all());
-        pages.addAll(new SettingsPage(storage, stats, (session, command) -> jobs.runAndWait(command, session.user()),
-                permissions).all());
+        pages.addAll(new SettingsPage(
+                        storage, stats, (session, command) -> jobs.runAndWait(command, session.user()), permissions)
+                .all());
         pages.addAll(new ObjectList(storage, permissions).all());
         pages.addAll(new ObjectPages(storage, config.publicGateway(), permissions).all());
         pages.addAll(new BrowserUploads(storage).all());
         ProviderTokens tokens = new ProviderTokens(WebDocuments.online(), environment.clock());
-        IamApi iam = new IamApi(files, identities, environment.clock(), environment.random(), config.options().isReadOnly(),
-                S3Operation::kindOf, tokens);
-        ProviderLogins providers = new ProviderLogins(config.options().providers(),
-                new AuthorizationCodeFlow(WebDocuments.online(), tokens), iam, identities, environment.clock());
+        IamApi iam = new IamApi(
+                files,
+                identities,
+                environment.clock(),
+                environment.random(),
+                config.options().isReadOnly(),
+                S3Operation::kindOf,
+                tokens);
+        ProviderLogins providers = new ProviderLogins(
+                config.options().providers(),
+                new AuthorizationCodeFlow(WebDocuments.online(), tokens),
+                iam,
+                identities,
+                environment.clock());
         int port = config.server().listeners().httpPort();
-        LoginSessions sessions = new LoginSessions(files, identities, environment.clock(), environment.random(), new LoginSessions.Settings(
-                port, config.options().login().map(ConsoleConfig.Login::password).orElse(""), providers));
+        LoginSessions sessions = new LoginSessions(
+                files,
+                identities,
+                environment.clock(),
+                environment.random(),
+                new LoginSessions.Settings(
+                        port,
+                        config.options()
+                                .login()
+                                .map(ConsoleConfig.Login::password)
+                                .orElse(""),
+                        providers));
         UserPages users = new UserPages(iam, (context, bucket) -> BucketPolicy.of(storage, context.session(), bucket));
         pages.addAll(users.all());
         pages.addAll(new SessionPages(sessions).all());
@@ -183,14 +231,30 @@ public final class ConsoleServer {
         pages.addAll(new ReplicationPage(files).all());
         pages.addAll(new EventPages(events).all());
         pages.add(new WhyPage(new WriteChecks(files, identities, masters)).page());
-        LoginPages logins = new LoginPages(sessions, new ProviderPages(providers, environment.random(),
-                new ProviderPages.ConsoleLocation(port, config.options().urlPrefix())), links, new LoginThrottle(environment.clock()),
-                new LoginPages.Administrator(config.options().login(), () -> identities.get().administrator()),
+        LoginPages logins = new LoginPages(
+                sessions,
+                new ProviderPages(
+                        providers,
+                        environment.random(),
+                        new ProviderPages.ConsoleLocation(port, config.options().urlPrefix())),
+                links,
+                new LoginThrottle(environment.clock()),
+                new LoginPages.Administrator(
+                        config.options().login(), () -> identities.get().administrator()),
                 environment.tls().http().isPresent(),
                 session -> server.threads().execute(() -> storage.warmUp(session)));
-        Console.Rules rules = new Console.Rules(TrustedProxies.of(""), config.options().urlPrefix(), config.options().isReadOnly());
-        Console console = new Console(pages, sessions, logins, (context, result) -> events.add(
-                new Event(context.now(), context.session().user(), context.address(), context.change(), result)), rules, environment.clock());
+        Console.Rules rules = new Console.Rules(
+                TrustedProxies.of(""),
+                config.options().urlPrefix(),
+                config.options().isReadOnly());
+        Console console = new Console(
+                pages,
+                sessions,
+                logins,
+                (context, result) -> events.add(new Event(
+                        context.now(), context.session().user(), context.address(), context.change(), result)),
+                rules,
+                environment.clock());
         Routes.Builder routes = Routes.builder().fallback(EventLoopHandler.blocking(console));
         assets(routes, config.options().urlPrefix());
         server.withoutGrpc();
@@ -200,10 +264,27 @@ public final class ConsoleServer {
 
     private static void assets(Routes.Builder routes, String prefix) {
         String uplot = "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.";
-        Map.of("console.css", "console.css", "theme.js", "theme.js", "console.js", "console.js", "uploads.js", "uploads.js",
-                "charts.js", "charts.js",
-                "icon.svg", "icon.svg", "uplot.js", uplot + "iife.min.js", "uplot.css", uplot + "min.css").forEach((name, resource) -> {
-                    String type = name.endsWith(".js") ? "text/javascript" : name.endsWith(".css") ? "text/css" : "image/svg+xml";
+        Map.of(
+                        "console.css",
+                        "console.css",
+                        "theme.js",
+                        "theme.js",
+                        "console.js",
+                        "console.js",
+                        "uploads.js",
+                        "uploads.js",
+                        "charts.js",
+                        "charts.js",
+                        "icon.svg",
+                        "icon.svg",
+                        "uplot.js",
+                        uplot + "iife.min.js",
+                        "uplot.css",
+                        uplot + "min.css")
+                .forEach((name, resource) -> {
+                    String type = name.endsWith(".js")
+                            ? "text/javascript"
+                            : name.endsWith(".css") ? "text/css" : "image/svg+xml";
                     routes.named(prefix + "/" + name, "/" + name);
                     new ResourceFile(prefix + "/" + name, type + "; charset=utf-8", ASSET_SECONDS)
                             .addTo(routes, ConsoleServer.class, resource);

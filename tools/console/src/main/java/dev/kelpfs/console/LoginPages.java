@@ -10,9 +10,9 @@ import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSessions;
 import dev.kelpfs.console.login.LoginSessions.NewSession;
 import dev.kelpfs.console.login.LoginThrottle;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.provider.ProviderPages;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;
@@ -56,8 +56,14 @@ final class LoginPages implements ProviderPages.Outcome {
      * @param hasTls whether the port itself serves TLS
      * @param onLogin called for each new session
      */
-    LoginPages(LoginSessions sessions, ProviderPages providers, LoginLinks links, LoginThrottle failedLogins, Administrator administrator,
-            boolean hasTls, Consumer<LoginSession> onLogin) {
+    LoginPages(
+            LoginSessions sessions,
+            ProviderPages providers,
+            LoginLinks links,
+            LoginThrottle failedLogins,
+            Administrator administrator,
+            boolean hasTls,
+            Consumer<LoginSession> onLogin) {
         this.sessions = sessions;
         this.providers = providers;
         this.links = links;
@@ -69,39 +75,60 @@ final class LoginPages implements ProviderPages.Outcome {
 
     /** Returns whether the path is one of the login pages, which require no session. */
     static boolean has(String path) {
-        return path.equals(PATH) || path.equals(ProviderPages.AUTHORIZE_PATH) || path.equals(ProviderPages.CALLBACK_PATH);
+        return path.equals(PATH)
+                || path.equals(ProviderPages.AUTHORIZE_PATH)
+                || path.equals(ProviderPages.CALLBACK_PATH);
     }
 
     Response respond(String path, Request request) throws IOException {
         if (path.equals(PATH)) return login(request);
         // Clients that merely probe the URL must not consume its code.
-        if (!request.method().name().equals("GET")) throw new HttpException(405, "method not allowed: expected GET, got " + request.method());
-        return path.equals(ProviderPages.AUTHORIZE_PATH) ? providers.authorize(request, this) : providers.callback(request, this);
+        if (!request.method().name().equals("GET"))
+            throw new HttpException(405, "method not allowed: expected GET, got " + request.method());
+        return path.equals(ProviderPages.AUTHORIZE_PATH)
+                ? providers.authorize(request, this)
+                : providers.callback(request, this);
     }
 
     private Response login(Request request) throws IOException {
         String link = request.parameter("link").orElse("");
-        if (request.isRead()) return link.isEmpty() ? form(200, "", providers.afterLogout(request.parameter("left").orElse("")))
-                : linkForm(link);
+        if (request.isRead())
+            return link.isEmpty()
+                    ? form(
+                            200,
+                            "",
+                            providers.afterLogout(request.parameter("left").orElse("")))
+                    : linkForm(link);
         byte[] body = new BodyInputStream(request.body()).readNBytes(MAX_FORM_BYTES);
         Query form = Query.parse(new String(body, UTF_8));
         String token = form.first("link").orElse("");
         if (!token.isEmpty()) {
-            return links.redeem(token).flatMap(sessions::holder).map(holder -> begin(request, LoginGrant.ofLink(holder)))
-                    .orElseGet(() -> reject(403,
-                    "This login link has already been used or has expired (links are valid for 10" + " minutes). Restart the server to get a new one."));
+            return links.redeem(token)
+                    .flatMap(sessions::holder)
+                    .map(holder -> begin(request, LoginGrant.ofLink(holder)))
+                    .orElseGet(() -> reject(
+                            403,
+                            "This login link has already been used or has expired (links are valid for 10"
+                                    + " minutes). Restart the server to get a new one."));
         }
-        return withKey(request, form.first("key").orElse("").strip(), form.first("secret").orElse("").strip());
+        return withKey(
+                request,
+                form.first("key").orElse("").strip(),
+                form.first("secret").orElse("").strip());
     }
 
     private Response withKey(Request request, String key, String secret) {
         List<String> throttleKeys = List.of("address " + PageContext.address(request), "key " + key);
-        if (failedLogins.isThrottled(throttleKeys)) return reject(429, "Too many failed login attempts. Try again in a minute.");
+        if (failedLogins.isThrottled(throttleKeys))
+            return reject(429, "Too many failed login attempts. Try again in a minute.");
         // Take the same time for an unknown key as for a wrong secret.
         boolean isByFlag = administrator.isNamed(key);
-        Optional<KeyHolder> holder = isByFlag ? administrator.key.get().map(AccessKey::id).flatMap(sessions::holder)
+        Optional<KeyHolder> holder = isByFlag
+                ? administrator.key.get().map(AccessKey::id).flatMap(sessions::holder)
                 : key.isEmpty() ? Optional.empty() : sessions.holder(key);
-        String expected = isByFlag ? administrator.login.get().password() : holder.map(known -> known.key().secret()).orElse("unknown");
+        String expected = isByFlag
+                ? administrator.login.get().password()
+                : holder.map(known -> known.key().secret()).orElse("unknown");
         boolean matches = MessageDigest.isEqual(expected.getBytes(UTF_8), secret.getBytes(UTF_8));
         if (matches && holder.isPresent()) {
             return begin(request, isByFlag ? LoginGrant.ofPassword(holder.get()) : LoginGrant.ofKey(holder.get()));
@@ -112,7 +139,9 @@ final class LoginPages implements ProviderPages.Outcome {
 
     @Override
     public Response begin(Request request, LoginGrant grant) {
-        Origin origin = new Origin(PageContext.address(request), BrowserName.of(request.header("user-agent").orElse("")));
+        Origin origin = new Origin(
+                PageContext.address(request),
+                BrowserName.of(request.header("user-agent").orElse("")));
         sessions.endSessionsOf(request);
         NewSession started = sessions.begin(grant, origin, isSecure(request));
         onLogin.accept(started.session());
@@ -123,9 +152,13 @@ final class LoginPages implements ProviderPages.Outcome {
         Response response;
         try {
             sessions.end(session.id());
-            response = PageContext.redirect(PageLinks.to(PATH, "left", session.isFederated() ? session.stored().loginMethod() : ""));
+            response = PageContext.redirect(PageLinks.to(
+                    PATH, "left", session.isFederated() ? session.stored().loginMethod() : ""));
         } catch (IOException unreachable) {
-            response = reject(503, "You are logged out in this browser, but the filer is unreachable, so the session may remain" + " valid for up to an hour.");
+            response = reject(
+                    503,
+                    "You are logged out in this browser, but the filer is unreachable, so the session may remain"
+                            + " valid for up to an hour.");
         }
         return response.header("Set-Cookie", sessions.clearCookieHeader());
     }
@@ -133,7 +166,9 @@ final class LoginPages implements ProviderPages.Outcome {
     /** Returns whether the browser connected over HTTPS. Headers from untrusted proxies have already been stripped. */
     @Override
     public boolean isSecure(Request request) {
-        return request.header("x-forwarded-proto").map("https"::equalsIgnoreCase).orElse(hasTls);
+        return request.header("x-forwarded-proto")
+                .map("https"::equalsIgnoreCase)
+                .orElse(hasTls);
     }
 
     @Override

@@ -5,8 +5,8 @@ import dev.kelpfs.console.cluster.ClusterWatch;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.user.UserPages;
 import dev.kelpfs.console.why.RejectedRequest;
 import dev.kelpfs.http.HttpException;
@@ -48,19 +48,37 @@ final class SearchPage {
         String text = context.parameter("text").strip();
         List<Hit> hits = text.isEmpty() ? List.of() : find(context, text);
         if (hits.size() == 1) return PageContext.redirect(hits.getFirst().address);
-        return context.show(text.isEmpty() ? "Search" : "Search results for " + text, "", hits.isEmpty()
-                ? Html.of("<p class=\"empty\">No results. Search by bucket, bucket/object, user, server, volume ID," + " or the ID of a rejected request.</p>")
-                : Html.of("<ul class=\"hits\">{}</ul>", Html.join(hits.stream().map(hit -> Html.of(
-                        "<li><a href=\"{}\">{}</a> <span class=\"quiet\">{}</span>", hit.address, hit.name, hit.type)))));
+        return context.show(
+                text.isEmpty() ? "Search" : "Search results for " + text,
+                "",
+                hits.isEmpty()
+                        ? Html.of(
+                                "<p class=\"empty\">No results. Search by bucket, bucket/object, user, server, volume ID,"
+                                        + " or the ID of a rejected request.</p>")
+                        : Html.of(
+                                "<ul class=\"hits\">{}</ul>",
+                                Html.join(hits.stream()
+                                        .map(hit -> Html.of(
+                                                "<li><a href=\"{}\">{}</a> <span class=\"quiet\">{}</span>",
+                                                hit.address,
+                                                hit.name,
+                                                hit.type)))));
     }
 
     private List<Hit> find(PageContext context, String text) throws IOException {
         List<Hit> hits = new ArrayList<>();
         if (context.session().may(Permission.READ)) {
-            if (RejectedRequest.isId(text)) hits.add(new Hit("rejected request", text, PageLinks.to("why", "where", text)));
-            cluster.view().topology().nodes().map(NodeView::id).filter(id -> id.contains(text)).limit(MAX_RESULTS)
+            if (RejectedRequest.isId(text))
+                hits.add(new Hit("rejected request", text, PageLinks.to("why", "where", text)));
+            cluster.view()
+                    .topology()
+                    .nodes()
+                    .map(NodeView::id)
+                    .filter(id -> id.contains(text))
+                    .limit(MAX_RESULTS)
                     .forEach(id -> hits.add(new Hit("volume server", id, PageLinks.to("volumes", "server", id))));
-            if (text.matches("[1-9][0-9]{0,8}") && cluster.view().topology().volumes().anyMatch(volume -> text.equals(volume.id() + ""))) {
+            if (text.matches("[1-9][0-9]{0,8}")
+                    && cluster.view().topology().volumes().anyMatch(volume -> text.equals(volume.id() + ""))) {
                 hits.add(new Hit("volume", text, PageLinks.to("volumes", "after", Long.parseLong(text) - 1 + "")));
             }
         }
@@ -76,13 +94,26 @@ final class SearchPage {
     private List<Hit> searchStorage(PageContext context, String text) {
         int slash = text.indexOf('/');
         if (slash < 0) {
-            return storage.call(s3 -> s3.listBuckets(all -> all.prefix(text).maxBuckets(MAX_RESULTS)
-                    .overrideConfiguration(UserStorage.as(context.session())))).buckets().stream().map(Bucket::name)
-                    .map(name -> new Hit("bucket", name, PageLinks.to("objects", "bucket", name))).toList();
+            return storage
+                    .call(s3 -> s3.listBuckets(all -> all.prefix(text)
+                            .maxBuckets(MAX_RESULTS)
+                            .overrideConfiguration(UserStorage.as(context.session()))))
+                    .buckets()
+                    .stream()
+                    .map(Bucket::name)
+                    .map(name -> new Hit("bucket", name, PageLinks.to("objects", "bucket", name)))
+                    .toList();
         }
         String bucket = text.substring(0, slash);
-        return storage.call(s3 -> s3.listObjectsV2(all -> all.bucket(bucket).prefix(text.substring(slash + 1)).maxKeys(MAX_RESULTS)
-                .overrideConfiguration(UserStorage.as(context.session())))).contents().stream().map(S3Object::key)
-                .map(key -> new Hit("object in " + bucket, key, PageLinks.to("object", "bucket", bucket, "key", key))).toList();
+        return storage
+                .call(s3 -> s3.listObjectsV2(all -> all.bucket(bucket)
+                        .prefix(text.substring(slash + 1))
+                        .maxKeys(MAX_RESULTS)
+                        .overrideConfiguration(UserStorage.as(context.session()))))
+                .contents()
+                .stream()
+                .map(S3Object::key)
+                .map(key -> new Hit("object in " + bucket, key, PageLinks.to("object", "bucket", bucket, "key", key)))
+                .toList();
     }
 }

@@ -30,8 +30,11 @@ final class ServerDiscovery {
     Optional<URI> gateway() {
         if (gateway.isPresent() && ticker.since(lookupNanos).compareTo(CACHE_TTL) < 0) return gateway;
         try {
-            List<URI> found = of(masters, "s3").stream().map(server -> URI.create("http://" + server.http())).toList();
-            if (gateway.filter(found::contains).isEmpty()) gateway = found.stream().findFirst();
+            List<URI> found = of(masters, "s3").stream()
+                    .map(server -> URI.create("http://" + server.http()))
+                    .toList();
+            if (gateway.filter(found::contains).isEmpty())
+                gateway = found.stream().findFirst();
             lookupNanos = ticker.nanos();
         } catch (IOException unreachable) {
             // The last known gateway may still be reachable.
@@ -47,7 +50,8 @@ final class ServerDiscovery {
     static List<ServerAddress> of(MasterRpc masters, String kind) throws IOException {
         List<ServerAddress> found = new ArrayList<>();
         try {
-            for (Members.Member member : Members.of(masters, kind, "")) found.add(ServerAddress.parse(member.address()));
+            for (Members.Member member : Members.of(masters, kind, ""))
+                found.add(ServerAddress.parse(member.address()));
         } catch (ServerCallException unreachable) {
             throw new IOException(unreachable.getMessage(), unreachable);
         } catch (IllegalArgumentException invalid) {

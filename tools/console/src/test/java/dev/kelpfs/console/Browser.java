@@ -15,8 +15,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 
 /** Minimal browser for tests: keeps cookies, follows redirects, and sends the Origin header with forms. */
 final class Browser implements AutoCloseable {
-    private final HttpClient client =
-            HttpClient.newBuilder().cookieHandler(new CookieManager()).followRedirects(Redirect.NORMAL).build();
+    private final HttpClient client = HttpClient.newBuilder()
+            .cookieHandler(new CookieManager())
+            .followRedirects(Redirect.NORMAL)
+            .build();
     private final URI console;
 
     /**
@@ -38,13 +40,21 @@ final class Browser implements AutoCloseable {
      * @param from URL of the referring page
      */
     HttpResponse<String> openFrom(String from, String page) throws IOException, InterruptedException {
-        return client.send(HttpRequest.newBuilder(console.resolve(page)).header("Referer", from).build(), BodyHandlers.ofString());
+        return client.send(
+                HttpRequest.newBuilder(console.resolve(page))
+                        .header("Referer", from)
+                        .build(),
+                BodyHandlers.ofString());
     }
 
     /** Opens a page with a forged session cookie. */
     HttpResponse<String> openAs(String session, String page) throws IOException, InterruptedException {
-        try (HttpClient other = HttpClient.newBuilder().followRedirects(Redirect.NORMAL).build()) {
-            return other.send(HttpRequest.newBuilder(console.resolve(page)).header("Cookie", "kelp-console-0=" + session).build(),
+        try (HttpClient other =
+                HttpClient.newBuilder().followRedirects(Redirect.NORMAL).build()) {
+            return other.send(
+                    HttpRequest.newBuilder(console.resolve(page))
+                            .header("Cookie", "kelp-console-0=" + session)
+                            .build(),
                     BodyHandlers.ofString());
         }
     }
@@ -55,7 +65,10 @@ final class Browser implements AutoCloseable {
      * @param address URL without the scheme
      */
     HttpResponse<String> put(String address, String content) throws IOException, InterruptedException {
-        return client.send(HttpRequest.newBuilder(URI.create("http://" + address)).PUT(BodyPublishers.ofString(content)).build(),
+        return client.send(
+                HttpRequest.newBuilder(URI.create("http://" + address))
+                        .PUT(BodyPublishers.ofString(content))
+                        .build(),
                 BodyHandlers.ofString());
     }
 
@@ -73,18 +86,24 @@ final class Browser implements AutoCloseable {
      *
      * @param origin value of the Origin header; empty to omit it, as a non-browser client would
      */
-    HttpResponse<String> sendFrom(String origin, String page, String... fields) throws IOException, InterruptedException {
+    HttpResponse<String> sendFrom(String origin, String page, String... fields)
+            throws IOException, InterruptedException {
         return sendWithMethod("POST", origin, page, fields);
     }
 
     /** Like {@link #sendFrom}, but with an HTTP method that forms cannot use. */
-    HttpResponse<String> sendWithMethod(String method, String origin, String page, String... fields) throws IOException, InterruptedException {
+    HttpResponse<String> sendWithMethod(String method, String origin, String page, String... fields)
+            throws IOException, InterruptedException {
         StringBuilder form = new StringBuilder();
         for (int i = 0; i < fields.length; i += 2) {
-            form.append(form.isEmpty() ? "" : "&").append(fields[i]).append('=').append(URLEncoder.encode(fields[i + 1], UTF_8));
+            form.append(form.isEmpty() ? "" : "&")
+                    .append(fields[i])
+                    .append('=')
+                    .append(URLEncoder.encode(fields[i + 1], UTF_8));
         }
         HttpRequest.Builder request = HttpRequest.newBuilder(console.resolve(page))
-                .header("Content-Type", "application/x-www-form-urlencoded").method(method, BodyPublishers.ofString(form.toString()));
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .method(method, BodyPublishers.ofString(form.toString()));
         if (!origin.isEmpty()) request.header("Origin", origin);
         return client.send(request.build(), BodyHandlers.ofString());
     }

@@ -63,6 +63,7 @@ final class ConsoleCluster implements AutoCloseable {
     private final PortPair ports = PortPair.reserve();
     /** Metrics registries of all servers. */
     final List<PrometheusRegistry> metrics = new CopyOnWriteArrayList<>();
+
     private final Path directory;
     final Server master;
     final LocalFiles files;
@@ -74,8 +75,10 @@ final class ConsoleCluster implements AutoCloseable {
     ConsoleCluster(Path directory) throws IOException {
         this.directory = directory;
         cluster = new ClusterBuilder(this::environment)
-                .add(ClusterBuilder.master(directory.resolve("master"),
-                        config -> config.withListeners(new Listeners(HOST, ports.http(), ports.grpc(), HOST, OptionalInt.empty()))))
+                .add(ClusterBuilder.master(
+                        directory.resolve("master"),
+                        config -> config.withListeners(
+                                new Listeners(HOST, ports.http(), ports.grpc(), HOST, OptionalInt.empty()))))
                 .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), identity()))
                 .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
                 .start();
@@ -88,15 +91,23 @@ final class ConsoleCluster implements AutoCloseable {
     }
 
     Server startVolumeServer(Path data) throws IOException {
-        return cluster.add(ClusterBuilder.volumeServer(data, identity()), this::environment).server();
+        return cluster.add(ClusterBuilder.volumeServer(data, identity()), this::environment)
+                .server();
     }
 
     ConsoleServer startConsole(ConsoleConfig.Options options) throws IOException {
-        ConsoleServer started = ConsoleServer.start(new ConsoleConfig(
-                LOOPBACK, Identities.NONE, List.of(master.address()),
-                () -> Optional.of(URI.create("http://" + gateway.server().address().http())), Optional.empty(),
-                        Optional.of(directory.resolve("admin")), options),
-                files, environment());
+        ConsoleServer started = ConsoleServer.start(
+                new ConsoleConfig(
+                        LOOPBACK,
+                        Identities.NONE,
+                        List.of(master.address()),
+                        () -> Optional.of(URI.create(
+                                "http://" + gateway.server().address().http())),
+                        Optional.empty(),
+                        Optional.of(directory.resolve("admin")),
+                        options),
+                files,
+                environment());
         cluster.add(_ -> started.server(), runtime::environment);
         return started;
     }
@@ -104,28 +115,53 @@ final class ConsoleCluster implements AutoCloseable {
     /** Creates a role with read-only S3 access for one user of an identity provider. */
     void trust(String issuer, String client, String role, String subject) throws IOException {
         LocalFileTree tree = new LocalFileTree(files);
-        IamApi iam = new IamApi(tree, StoredIdentities.open(tree, Identities.NONE, clock, random), clock, random, false,
-                action -> Optional.empty(), new ProviderTokens(WebDocuments.online(), clock));
+        IamApi iam = new IamApi(
+                tree,
+                StoredIdentities.open(tree, Identities.NONE, clock, random),
+                clock,
+                random,
+                false,
+                action -> Optional.empty(),
+                new ProviderTokens(WebDocuments.online(), clock));
         String name = issuer.replaceFirst("https?://", "");
         callIam(iam, "CreateOpenIDConnectProvider", Map.of("Url", issuer, "ClientIDList.member.1", client));
         callIam(iam, "CreateRole", Map.of("RoleName", role, "AssumeRolePolicyDocument", """
                 {"Statement": [{"Effect": "Allow", "Principal": {"Federated": "arn:aws:iam::000000000000:oidc-provider/%1$s"},
-                 "Action": "sts:AssumeRoleWithWebIdentity", "Condition": {"StringEquals": {"%1$s:sub": "%2$s"}}}]}"""
-                .formatted(name, subject)));
-        callIam(iam, "AttachRolePolicy", Map.of("RoleName", role, "PolicyArn", "arn:aws:iam::aws:policy/AmazonS3ReadOnlyAccess"));
+                 "Action": "sts:AssumeRoleWithWebIdentity", "Condition": {"StringEquals": {"%1$s:sub": "%2$s"}}}]}""".formatted(name, subject)));
+        callIam(
+                iam,
+                "AttachRolePolicy",
+                Map.of("RoleName", role, "PolicyArn", "arn:aws:iam::aws:policy/AmazonS3ReadOnlyAccess"));
     }
 
     private static void callIam(IamApi iam, String action, Map<String, String> parameters) throws IOException {
-        iam.respond(new Call(Service.IAM, action, new CallParameters(parameters),
-                new Call.Signer(Identity.administrator("test"), "", "", false), key -> List.of()), "test");
+        iam.respond(
+                new Call(
+                        Service.IAM,
+                        action,
+                        new CallParameters(parameters),
+                        new Call.Signer(Identity.administrator("test"), "", "", false),
+                        key -> List.of()),
+                "test");
     }
 
     /** Runs a shell command line as a user on another host. */
     boolean shell(String user, String line) throws IOException, InterruptedException {
         PrintStream out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
-        ShellContext context = new ShellContext(new ByteArrayInputStream(line.getBytes(UTF_8)), out, out, false, directory, "10.0.0.9",
-                Ticker.system(), Sleeper.sleeping(), new ProgressScreen(out, () -> false, Ticker.system()), random, clock);
-        ShellOptions options = new ShellOptions(List.of(master.address()), Optional.empty(), "", Duration.ofMinutes(1), ClientTls.NONE);
+        ShellContext context = new ShellContext(
+                new ByteArrayInputStream(line.getBytes(UTF_8)),
+                out,
+                out,
+                false,
+                directory,
+                "10.0.0.9",
+                Ticker.system(),
+                Sleeper.sleeping(),
+                new ProgressScreen(out, () -> false, Ticker.system()),
+                random,
+                clock);
+        ShellOptions options = new ShellOptions(
+                List.of(master.address()), Optional.empty(), "", Duration.ofMinutes(1), ClientTls.NONE);
         try (RpcChannels channels = new RpcChannels(runtime.rpc())) {
             return new Shell(options, context, channels, user).run();
         }
@@ -134,8 +170,11 @@ final class ConsoleCluster implements AutoCloseable {
     private ServerEnvironment environment() {
         ServerEnvironment environment = runtime.environment();
         metrics.add(environment.metrics());
-        return environment
-                .withFlags(new ProcessFlags("1", "30GB 4.44 kelp-9", "server", List.of(
+        return environment.withFlags(new ProcessFlags(
+                "1",
+                "30GB 4.44 kelp-9",
+                "server",
+                List.of(
                         new ProcessFlags.Value("dir", "/da ta", ".", "environment"),
                         new ProcessFlags.Value("ip", "", "", "default"))));
     }

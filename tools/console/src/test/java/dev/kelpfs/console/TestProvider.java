@@ -35,7 +35,14 @@ final class TestProvider implements AutoCloseable {
     static final String SECRET = "s3cr%t";
 
     /** Defect to inject into the issued tokens. */
-    enum Fault { NONE, NONCE, AUDIENCE, ISSUER, KEY, EXPIRED }
+    enum Fault {
+        NONE,
+        NONCE,
+        AUDIENCE,
+        ISSUER,
+        KEY,
+        EXPIRED
+    }
 
     private record AuthRequest(Query query, String subject) {}
 
@@ -60,8 +67,7 @@ final class TestProvider implements AutoCloseable {
         unknownKey = new ECKeyGenerator(Curve.P_256).keyID("1").generate();
         serve("/.well-known/openid-configuration", exchange -> """
                 {"issuer": "%1$s", "authorization_endpoint": "%1$s/login?tenant=a",
-                 "token_endpoint": "%1$s/token", "jwks_uri": "%1$s/keys"}"""
-                .formatted(url()));
+                 "token_endpoint": "%1$s/token", "jwks_uri": "%1$s/keys"}""".formatted(url()));
         serve("/keys", exchange -> new JWKSet(key).toString());
         serve("/login", this::login);
         serve("/token", this::token);
@@ -79,7 +85,8 @@ final class TestProvider implements AutoCloseable {
             byte[] body = responder.of(exchange).getBytes(UTF_8);
             boolean isRedirect = exchange.getResponseHeaders().containsKey("Location");
             if (body.length == 0) body = "{\"error\": \"invalid_grant\"}".getBytes(UTF_8);
-            exchange.sendResponseHeaders(isRedirect ? 302 : new String(body, UTF_8).contains("\"error\"") ? 400 : 200, body.length);
+            exchange.sendResponseHeaders(
+                    isRedirect ? 302 : new String(body, UTF_8).contains("\"error\"") ? 400 : 200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -94,8 +101,11 @@ final class TestProvider implements AutoCloseable {
         redirectUri = query.first("redirect_uri").orElseThrow();
         String code = "code-" + number.incrementAndGet();
         codes.put(code, new AuthRequest(query, subject));
-        exchange.getResponseHeaders().add("Location", redirectUri + "?code=" + code + "&state="
-                + query.first("state").orElseThrow());
+        exchange.getResponseHeaders()
+                .add(
+                        "Location",
+                        redirectUri + "?code=" + code + "&state="
+                                + query.first("state").orElseThrow());
         return "";
     }
 
@@ -108,8 +118,10 @@ final class TestProvider implements AutoCloseable {
             return known == null || !known.equals(subject) ? "" : tokens(known, "");
         }
         AuthRequest request = codes.remove(form.first("code").orElse(""));
-        boolean isValid = request != null && form.first("redirect_uri").equals(request.query.first("redirect_uri"))
-                && challenge(form.first("code_verifier").orElse("")).equals(request.query.first("code_challenge").orElse("none"));
+        boolean isValid = request != null
+                && form.first("redirect_uri").equals(request.query.first("redirect_uri"))
+                && challenge(form.first("code_verifier").orElse(""))
+                        .equals(request.query.first("code_challenge").orElse("none"));
         return isValid ? tokens(request.subject, request.query.first("nonce").orElseThrow()) : "";
     }
 
@@ -123,11 +135,15 @@ final class TestProvider implements AutoCloseable {
     }
 
     private String tokens(String user, String nonce) {
-        JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder().subject(user).claim("preferred_username", user + ".smith")
-                .issuer(fault == Fault.ISSUER ? "http://127.0.0.1:1" : url()).audience(fault == Fault.AUDIENCE ? "other" : CLIENT)
+        JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder()
+                .subject(user)
+                .claim("preferred_username", user + ".smith")
+                .issuer(fault == Fault.ISSUER ? "http://127.0.0.1:1" : url())
+                .audience(fault == Fault.AUDIENCE ? "other" : CLIENT)
                 .expirationTime(Date.from(Instant.now().plusSeconds(fault == Fault.EXPIRED ? -3600 : seconds)));
         if (!nonce.isEmpty()) claims.claim("nonce", fault == Fault.NONCE ? "other" : nonce);
-        SignedJWT token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("1").build(), claims.build());
+        SignedJWT token = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("1").build(), claims.build());
         try {
             token.sign(new ECDSASigner(fault == Fault.KEY ? unknownKey : key));
         } catch (JOSEException impossible) {

@@ -27,8 +27,9 @@ final class ChangeRecorder {
     /** Kept short: the command has already finished, so a hung filer must not delay the next one for long. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     /** Name suffixes of read-only commands. */
-    private static final Set<String> READ_ONLY_SUFFIXES = Set.of("list", "show", "get", "export", "ps", "status", "check", "ls", "du", "cat", "pwd",
-            "cd", "tree", "verify", "save", "notify", "scrub", "lock", "unlock", "sleep");
+    private static final Set<String> READ_ONLY_SUFFIXES = Set.of(
+            "list", "show", "get", "export", "ps", "status", "check", "ls", "du", "cat", "pwd", "cd", "tree", "verify",
+            "save", "notify", "scrub", "lock", "unlock", "sleep");
     /** Commands that make changes only when one of the listed flags is set. */
     static final Map<String, Set<String>> MUTATING_FLAGS = Map.ofEntries(
             Map.entry("cluster.filers", Set.of("forget")),
@@ -46,8 +47,9 @@ final class ChangeRecorder {
             Map.entry("s3.versions.audit", Set.of("heal")),
             Map.entry("volume.fsck", Set.of("reallyDeleteFromVolume", "reallyDeleteFilerEntries")),
             Map.entry("volume.scrub", Set.of("markBrokenReadonly")));
-    private static final Pattern SECRET = Pattern.compile("-+(?!access_key\\b)[\\w.]*(secret|password|token|credential|key)[\\w.]*",
-            Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern SECRET = Pattern.compile(
+            "-+(?!access_key\\b)[\\w.]*(secret|password|token|credential|key)[\\w.]*", Pattern.CASE_INSENSITIVE);
     private static final String REDACTED = "…";
 
     private final ShellSession session;
@@ -76,9 +78,12 @@ final class ChangeRecorder {
         if (user.isEmpty() || !isMutating(command, flags)) return;
         Event event = new Event(session.clock().instant(), user, address, text(words), result);
         CreateEntryRequest request = CreateEntryRequest.newBuilder()
-                .setDirectory(Event.DIRECTORY.toString()).setEntry(event.file()).build();
+                .setDirectory(Event.DIRECTORY.toString())
+                .setEntry(event.file())
+                .build();
         try {
-            session.filers().send("recording the event", session.filer().address(), TIMEOUT, stub -> stub.createEntry(request));
+            session.filers()
+                    .send("recording the event", session.filer().address(), TIMEOUT, stub -> stub.createEntry(request));
         } catch (ServerCallException unreachable) {
             // A cluster without a filer has no event log.
             LOG.debug("failed to store the event in a filer: {}", unreachable.getMessage());
@@ -89,10 +94,16 @@ final class ChangeRecorder {
         Set<String> set = flags.changed().stream().map(Flag::name).collect(Collectors.toSet());
         Set<String> mutatingFlags = MUTATING_FLAGS.get(command.name());
         if (mutatingFlags != null) return mutatingFlags.stream().anyMatch(set::contains);
-        if (set.contains("dryRun") || READ_ONLY_SUFFIXES.contains(command.name().substring(command.name().lastIndexOf('.') + 1))) return false;
-        Optional<Flag> apply = command.flags().flags().stream().filter(flag -> flag.name().equals("apply")).findFirst();
+        if (set.contains("dryRun")
+                || READ_ONLY_SUFFIXES.contains(
+                        command.name().substring(command.name().lastIndexOf('.') + 1))) return false;
+        Optional<Flag> apply = command.flags().flags().stream()
+                .filter(flag -> flag.name().equals("apply"))
+                .findFirst();
         // -force is the legacy name of -apply.
-        return apply.isEmpty() || flags.isOn("apply") || (apply.get().defaultText().equals("false") && set.contains("force"));
+        return apply.isEmpty()
+                || flags.isOn("apply")
+                || (apply.get().defaultText().equals("false") && set.contains("force"));
     }
 
     /** Returns the command line with secrets redacted, since other users can read the event log. */
@@ -101,8 +112,11 @@ final class ChangeRecorder {
         boolean isSecret = false;
         for (String word : words) {
             int equals = word.indexOf('=');
-            boolean isSecretFlag = SECRET.matcher(equals < 0 ? word : word.substring(0, equals)).matches();
-            String shown = isSecret ? REDACTED : isSecretFlag && equals >= 0 ? word.substring(0, equals + 1) + REDACTED : hostOnly(word);
+            boolean isSecretFlag = SECRET.matcher(equals < 0 ? word : word.substring(0, equals))
+                    .matches();
+            String shown = isSecret
+                    ? REDACTED
+                    : isSecretFlag && equals >= 0 ? word.substring(0, equals + 1) + REDACTED : hostOnly(word);
             text.append(text.isEmpty() ? "" : " ").append(shown.contains(" ") ? "'" + shown + "'" : shown);
             isSecret = isSecretFlag && equals < 0;
         }

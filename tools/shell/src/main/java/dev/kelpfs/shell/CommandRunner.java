@@ -42,7 +42,12 @@ final class CommandRunner {
     private final PrintStream out;
     private final PrintStream err;
 
-    CommandRunner(List<ShellCommand> commands, ShellSession session, ChangeRecorder recorder, PrintStream out, PrintStream err) {
+    CommandRunner(
+            List<ShellCommand> commands,
+            ShellSession session,
+            ChangeRecorder recorder,
+            PrintStream out,
+            PrintStream err) {
         this.commands = List.copyOf(commands);
         this.help = new ShellHelp(this.commands);
         this.session = session;
@@ -92,10 +97,12 @@ final class CommandRunner {
         };
     }
 
-    private Outcome run(ShellCommand command, FlagValues flags, List<String> rest, String text) throws InterruptedException {
+    private Outcome run(ShellCommand command, FlagValues flags, List<String> rest, String text)
+            throws InterruptedException {
         for (Flag flag : flags.changed()) {
             if (flag.support() instanceof FeatureStatus.Rejected(var what)) {
-                return failed(command.name() + ": -" + flag.name() + " is not supported, because this release has no " + what + "; no changes were made");
+                return failed(command.name() + ": -" + flag.name() + " is not supported, because this release has no "
+                        + what + "; no changes were made");
             }
             if (flag.support() instanceof FeatureStatus.Ignored(var what)) {
                 err.println("-" + flag.name() + " is ignored: this release has no " + what);
@@ -106,8 +113,10 @@ final class CommandRunner {
         }
         if (command.needsLock()) {
             if (!session.lock().confirm()) {
-                return failed(command.name() + (session.lock().isLost() ? ": " + session.lock().lossMessage()
-                        : " requires the admin lock; run lock first"));
+                return failed(command.name()
+                        + (session.lock().isLost()
+                                ? ": " + session.lock().lossMessage()
+                                : " requires the admin lock; run lock first"));
             }
             session.lock().setActivity(text);
         }
@@ -118,7 +127,8 @@ final class CommandRunner {
         } catch (CommandException | ServerCallException | IOException failed) {
             LOG.debug("{}", text, failed);
             // The command may have made partial changes. After a server failure, do not also try to reach a filer.
-            if (failed instanceof CommandException) recorder.add(command, flags, ShellLine.words(text), IoErrorText.of(failed));
+            if (failed instanceof CommandException)
+                recorder.add(command, flags, ShellLine.words(text), IoErrorText.of(failed));
             return failed(command.name() + ": " + IoErrorText.of(failed));
         } catch (RuntimeException bug) {
             // Keep going after a bug, because a later command may release the lock.
@@ -137,7 +147,8 @@ final class CommandRunner {
         for (String topic : topics) {
             Optional<ShellCommand> command = find(topic);
             if (command.isPresent()) out.print(ShellHelp.of(command.get()));
-            else if (ShellHelp.ofBuiltIn(topic).isPresent()) out.print(ShellHelp.ofBuiltIn(topic).get());
+            else if (ShellHelp.ofBuiltIn(topic).isPresent())
+                out.print(ShellHelp.ofBuiltIn(topic).get());
             else return unknown(topic);
         }
         return Outcome.DONE;
@@ -152,7 +163,8 @@ final class CommandRunner {
 
     private Outcome unknown(String name) {
         err.println("unknown command: " + name);
-        List<String> known = Stream.concat(commands.stream().map(ShellCommand::name), ShellHelp.builtIns().stream()).toList();
+        List<String> known = Stream.concat(commands.stream().map(ShellCommand::name), ShellHelp.builtIns().stream())
+                .toList();
         SpellingSuggestion.of(name, known).ifPresent(suggestion -> err.println("did you mean " + suggestion + "?"));
         return Outcome.FAILED;
     }

@@ -51,18 +51,38 @@ public final class Shell {
      * @throws IOException if the terminal or the input cannot be read
      */
     public boolean run() throws IOException, InterruptedException {
-        MasterRpc masters = new MasterRpc(options.masters(), channels, context.ticker(), context.pause(), options.timeout());
+        MasterRpc masters =
+                new MasterRpc(options.masters(), channels, context.ticker(), context.pause(), options.timeout());
         FilerRpc filers = new FilerRpc(channels);
         List<ShellCommand> commands = ShellCommands.all();
-        try (CurrentFiler filer = new CurrentFiler(options.filer(), masters, options.filerGroup(), options.tls(), filers);
+        try (CurrentFiler filer =
+                        new CurrentFiler(options.filer(), masters, options.filerGroup(), options.tls(), filers);
                 AdminLock lock = new AdminLock(masters, context.clientName(), context.ticker(), context.pause());
-                LineSource lines = context.interactive() ? new TerminalLines(context, commands) : new ScriptLines(context.in())) {
-            ShellSession session = new ShellSession(masters, new VolumeServerRpc(channels), filers, lock,
-                    options.filerGroup(), context.pause(), context.progress(), channels, context.random(), context.clock(),
-                    context.ticker(), filer, options.notifications(),
+                LineSource lines =
+                        context.interactive() ? new TerminalLines(context, commands) : new ScriptLines(context.in())) {
+            ShellSession session = new ShellSession(
+                    masters,
+                    new VolumeServerRpc(channels),
+                    filers,
+                    lock,
+                    options.filerGroup(),
+                    context.pause(),
+                    context.progress(),
+                    channels,
+                    context.random(),
+                    context.clock(),
+                    context.ticker(),
+                    filer,
+                    options.notifications(),
                     user.isEmpty() ? context.clientName() : user + " at " + context.clientName());
-            return run(new CommandRunner(commands, session,
-                    new ChangeRecorder(session, user, context.clientName()), context.out(), context.err()), lines);
+            return run(
+                    new CommandRunner(
+                            commands,
+                            session,
+                            new ChangeRecorder(session, user, context.clientName()),
+                            context.out(),
+                            context.err()),
+                    lines);
         }
     }
 
@@ -71,7 +91,7 @@ public final class Shell {
         for (Optional<String> line = lines.next(); line.isPresent(); line = lines.next()) {
             for (String command : ShellLine.commands(line.get())) {
                 switch (runner.run(command)) {
-                    case DONE -> { }
+                    case DONE -> {}
                     case FAILED -> allDone = false;
                     case EXIT -> {
                         return allDone;

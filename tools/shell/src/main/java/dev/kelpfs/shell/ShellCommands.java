@@ -89,10 +89,20 @@ final class ShellCommands {
 
     static List<ShellCommand> all() {
         return Stream.<List<ShellCommand>>of(
-                        single(), List.of(new ConfigureCommand()), BucketCommands.all(), EventCommands.all(), LimitCommands.all(),
-                        AccountCommands.all(), UserCommands.all(), PolicyCommands.all(), GroupCommands.all(), TransferCommands.all(),
+                        single(),
+                        List.of(new ConfigureCommand()),
+                        BucketCommands.all(),
+                        EventCommands.all(),
+                        LimitCommands.all(),
+                        AccountCommands.all(),
+                        UserCommands.all(),
+                        PolicyCommands.all(),
+                        GroupCommands.all(),
+                        TransferCommands.all(),
                         ConsoleCommands.all())
-                .flatMap(List::stream).sorted(Comparator.comparing(ShellCommand::name)).toList();
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(ShellCommand::name))
+                .toList();
     }
 
     private static List<ShellCommand> single() {

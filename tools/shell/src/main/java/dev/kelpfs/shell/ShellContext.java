@@ -19,5 +19,14 @@ import java.util.random.RandomGenerator;
  * @param clientName lock holder name shown to other administrators
  */
 public record ShellContext(
-        InputStream in, PrintStream out, PrintStream err, boolean interactive, Path historyFile, String clientName, Ticker ticker,
-        Sleeper pause, ProgressScreen progress, RandomGenerator random, InstantSource clock) {}
+        InputStream in,
+        PrintStream out,
+        PrintStream err,
+        boolean interactive,
+        Path historyFile,
+        String clientName,
+        Ticker ticker,
+        Sleeper pause,
+        ProgressScreen progress,
+        RandomGenerator random,
+        InstantSource clock) {}

@@ -36,7 +36,8 @@ final class ShellHelp {
 
     static String of(ShellCommand command) {
         String lock = command.needsLock() ? "Requires the admin lock.\n" : "";
-        return command.name() + ": " + command.summary() + "\n\n" + command.description().strip() + "\n" + lock + "\nFor options, run: " + command.name() + " -h\n";
+        return command.name() + ": " + command.summary() + "\n\n"
+                + command.description().strip() + "\n" + lock + "\nFor options, run: " + command.name() + " -h\n";
     }
 
     static Set<String> builtIns() {

@@ -20,7 +20,11 @@ import java.util.function.Supplier;
  * @param notifications loads {@code notification.toml} for the command that needs it
  */
 public record ShellOptions(
-        List<ServerAddress> masters, Optional<ServerAddress> filer, String filerGroup, Duration timeout, ClientTls tls,
+        List<ServerAddress> masters,
+        Optional<ServerAddress> filer,
+        String filerGroup,
+        Duration timeout,
+        ClientTls tls,
         Supplier<Configuration> notifications) {
     public ShellOptions {
         masters = List.copyOf(masters);
@@ -28,7 +32,12 @@ public record ShellOptions(
     }
 
     /** Creates options without a notification configuration. */
-    public ShellOptions(List<ServerAddress> masters, Optional<ServerAddress> filer, String filerGroup, Duration timeout, ClientTls tls) {
+    public ShellOptions(
+            List<ServerAddress> masters,
+            Optional<ServerAddress> filer,
+            String filerGroup,
+            Duration timeout,
+            ClientTls tls) {
         this(masters, filer, filerGroup, timeout, tls, () -> Configuration.of(Map.of()));
     }
 }

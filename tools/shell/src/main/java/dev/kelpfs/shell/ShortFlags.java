@@ -15,14 +15,18 @@ final class ShortFlags {
     /** Splits combined flags. Words that are themselves flags, and words after the last flag, are left unchanged. */
     static List<String> expand(List<String> arguments, FlagTable flags) {
         Set<String> known = flags.flags().stream().map(Flag::name).collect(Collectors.toSet());
-        Set<String> switches = flags.flags().stream().filter(flag -> flag.type() == FlagType.SWITCH).map(Flag::name)
+        Set<String> switches = flags.flags().stream()
+                .filter(flag -> flag.type() == FlagType.SWITCH)
+                .map(Flag::name)
                 .collect(Collectors.toSet());
         List<String> expand = new ArrayList<>();
         boolean areFlags = true;
         for (String argument : arguments) {
             areFlags &= argument.startsWith("-") && !argument.equals("--");
             String letters = argument.startsWith("-") ? argument.substring(1) : "";
-            boolean isGroup = areFlags && letters.length() > 1 && !known.contains(letters)
+            boolean isGroup = areFlags
+                    && letters.length() > 1
+                    && !known.contains(letters)
                     && letters.chars().allMatch(letter -> switches.contains(Character.toString(letter)));
             if (isGroup) letters.chars().forEach(letter -> expand.add("-" + (char) letter));
             else expand.add(argument);

@@ -47,14 +47,20 @@ final class TerminalLines implements LineSource {
                 .completer((_, line, candidates) -> {
                     if (line.wordIndex() > 0) return;
                     String typed = line.word().toLowerCase(Locale.ROOT);
-                    names(commands).stream().filter(name -> name.startsWith(typed)).map(Candidate::new).forEach(candidates::add);
+                    names(commands).stream()
+                            .filter(name -> name.startsWith(typed))
+                            .map(Candidate::new)
+                            .forEach(candidates::add);
                 })
                 .build();
         try {
             reader.getHistory().attach(reader);
         } catch (UncheckedIOException unreadable) {
             // The file was not written by this shell, so leave it untouched and disable history.
-            LOG.warn("history is disabled because {} is not a valid history file: {}; delete it", historyFile, unreadable.getMessage());
+            LOG.warn(
+                    "history is disabled because {} is not a valid history file: {}; delete it",
+                    historyFile,
+                    unreadable.getMessage());
             reader.setVariable(LineReader.HISTORY_FILE, null);
         }
     }

@@ -23,14 +23,17 @@ class AdminLockTest {
     /** Wakes the renewal thread once and waits for its lease request. */
     private void triggerRenewal(FakeCluster cluster, int expectedRequests) throws InterruptedException {
         waits.release();
-        Await.until("the lease has been requested " + expectedRequests + " times", TIMEOUT, () -> cluster.master.messages.size() == expectedRequests);
+        Await.until(
+                "the lease has been requested " + expectedRequests + " times",
+                TIMEOUT,
+                () -> cluster.master.messages.size() == expectedRequests);
     }
 
     @Test
     void heldOnlyWhileRenewed() throws Exception {
         try (FakeCluster cluster = new FakeCluster();
                 AdminLock lock = new AdminLock(cluster.masters(), "10.0.0.9", nowNanos::get, time -> waits.acquire())) {
-            lock.acquire(line -> { });
+            lock.acquire(line -> {});
             assertThat(lock.isHeld()).isTrue();
             advance(4);
             lock.setActivity("volume.vacuum");
@@ -61,11 +64,13 @@ class AdminLockTest {
         try (FakeCluster cluster = new FakeCluster();
                 AdminLock lock = new AdminLock(cluster.masters(), "10.0.0.9", nowNanos::get, time -> waits.acquire())) {
             cluster.master.token.set(5L << 32 | 1);
-            lock.acquire(line -> { });
+            lock.acquire(line -> {});
             advance(8);
             cluster.master.token.set(5L << 32 | 2);
             assertThat(lock.confirm()).isTrue();
-            assertThat(cluster.master.messages).as("renewed, because two seconds is too short for a change").hasSize(2);
+            assertThat(cluster.master.messages)
+                    .as("renewed, because two seconds is too short for a change")
+                    .hasSize(2);
             advance(3600);
             cluster.master.token.set(5L << 32 | 3);
             assertThat(lock.isHeld()).isFalse();
@@ -77,7 +82,7 @@ class AdminLockTest {
             assertThat(lock.confirm()).isFalse();
             assertThat(lock.isLost()).isTrue();
             assertThat(cluster.master.releases).as("the late lease is released").hasValue(1);
-            lock.acquire(line -> { });
+            lock.acquire(line -> {});
             assertThat(lock.confirm()).isTrue();
         }
     }

@@ -51,7 +51,8 @@ final class FakeCluster implements AutoCloseable {
 
     FakeCluster() throws IOException {
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        server = RpcServer.start(runtime, RpcServerOptions.on(List.of(any)), List.of(master, volumeServer, health), () -> "id");
+        server = RpcServer.start(
+                runtime, RpcServerOptions.on(List.of(any)), List.of(master, volumeServer, health), () -> "id");
         master.address = new ServerAddress("127.0.0.1", 9333, server.port());
         master.volumeServerGrpcPort = server.port();
     }
@@ -64,13 +65,25 @@ final class FakeCluster implements AutoCloseable {
     /** Like {@link #shell(String...)}, but with a filer for the commands that need one. */
     boolean shell(Optional<ServerAddress> filer, String... lines) throws IOException, InterruptedException {
         ShellContext world = context(lines, out, err, ticker, Sleeper.sleeping());
-        return new Shell(new ShellOptions(List.of(master.address), filer, "", timeout, ClientTls.NONE), world, channels).run();
+        return new Shell(new ShellOptions(List.of(master.address), filer, "", timeout, ClientTls.NONE), world, channels)
+                .run();
     }
 
     private ShellContext context(String[] lines, OutputStream out, OutputStream err, Ticker ticker, Sleeper pause) {
-        ByteArrayInputStream in = new ByteArrayInputStream(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
-        return new ShellContext(in, print(out), print(err), false, Path.of("unused"), "10.0.0.9", ticker, pause,
-                new ProgressScreen(print(progress), () -> false, ticker), new SecureRandom(), InstantSource.system());
+        ByteArrayInputStream in =
+                new ByteArrayInputStream(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+        return new ShellContext(
+                in,
+                print(out),
+                print(err),
+                false,
+                Path.of("unused"),
+                "10.0.0.9",
+                ticker,
+                pause,
+                new ProgressScreen(print(progress), () -> false, ticker),
+                new SecureRandom(),
+                InstantSource.system());
     }
 
     /** Returns a view of this cluster in which servers can be made unresponsive. */
@@ -90,9 +103,12 @@ final class FakeCluster implements AutoCloseable {
             throws IOException, InterruptedException {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        ShellOptions options = new ShellOptions(List.of(master.address), filer, "", Duration.ofSeconds(30), ClientTls.NONE);
-        boolean succeeded = new Shell(options, context(lines, printed, errors, servers, pause), servers.channels()).run();
-        return new ShellResult(succeeded, printed.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
+        ShellOptions options =
+                new ShellOptions(List.of(master.address), filer, "", Duration.ofSeconds(30), ClientTls.NONE);
+        boolean succeeded =
+                new Shell(options, context(lines, printed, errors, servers, pause), servers.channels()).run();
+        return new ShellResult(
+                succeeded, printed.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
     }
 
     /** Returns a master client with its own retry timeout. */

@@ -28,12 +28,19 @@ final class FakeHealth extends MastersImplBase {
     @Override
     public void changeRepairs(ChangeRepairsRequest request, StreamObserver<ChangeRepairsResponse> observer) {
         String description = TextFormat.printer().emittingSingleLine(true).printToString(request);
-        FakeMaster.respond(observer, ChangeRepairsResponse.newBuilder().setResult(description).build());
+        FakeMaster.respond(
+                observer,
+                ChangeRepairsResponse.newBuilder().setResult(description).build());
     }
 
     @Override
     public void forgetServer(ForgetServerRequest request, StreamObserver<ForgetServerResponse> observer) {
-        if (request.getForce() || request.getIsFiler()) FakeMaster.respond(observer, ForgetServerResponse.newBuilder().setVolumes(7).build());
-        else observer.onError(Status.FAILED_PRECONDITION.withDescription(request.getServer() + " is responding").asRuntimeException());
+        if (request.getForce() || request.getIsFiler())
+            FakeMaster.respond(
+                    observer, ForgetServerResponse.newBuilder().setVolumes(7).build());
+        else
+            observer.onError(Status.FAILED_PRECONDITION
+                    .withDescription(request.getServer() + " is responding")
+                    .asRuntimeException());
     }
 }

@@ -57,11 +57,13 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
     final List<String> messages = new CopyOnWriteArrayList<>();
     /** Raft members, leader first. */
     final List<String> masters = new CopyOnWriteArrayList<>(List.of("10.0.0.1:9333.19333", "10.0.0.2:9333.19333"));
+
     final AtomicInteger transfers = new AtomicInteger();
     final AtomicInteger releases = new AtomicInteger();
     volatile ServerAddress address = ServerAddress.of("127.0.0.1", 1);
     /** Overrides the leader that this master reports; an empty string means no leader. */
     volatile Optional<String> reportedLeader = Optional.empty();
+
     volatile int volumeServerGrpcPort;
     volatile int maxVolumes = 8;
     /** Erasure-coded volumes on the volume server. */
@@ -77,40 +79,75 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
     /** Collections that are listed but have no volumes. */
     final List<String> emptyCollections = new CopyOnWriteArrayList<>();
     /** Runs before each vacuum. */
-    volatile Runnable onVacuum = () -> { };
+    volatile Runnable onVacuum = () -> {};
     /** If set, collection deletes report success but keep the volumes. */
     volatile boolean ignoresDeletes;
 
     static VolumeInformationMessage.Builder volume(int id, String collection) {
-        return VolumeInformationMessage.newBuilder().setId(id).setCollection(collection).setSize(1000 * id).setFileCount(10)
-                .setDeleteCount(1).setDeletedByteCount(50).setVersion(3).setModifiedAtSecond(1_700_000_000);
+        return VolumeInformationMessage.newBuilder()
+                .setId(id)
+                .setCollection(collection)
+                .setSize(1000 * id)
+                .setFileCount(10)
+                .setDeleteCount(1)
+                .setDeletedByteCount(50)
+                .setVersion(3)
+                .setModifiedAtSecond(1_700_000_000);
     }
 
     @Override
     public void getMasterConfiguration(
             GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> observer) {
-        respond(observer, GetMasterConfigurationResponse.newBuilder().setLeader(reportedLeader.orElseGet(address::withBothPorts)).build());
+        respond(
+                observer,
+                GetMasterConfigurationResponse.newBuilder()
+                        .setLeader(reportedLeader.orElseGet(address::withBothPorts))
+                        .build());
     }
 
     @Override
     public void volumeList(VolumeListRequest request, StreamObserver<VolumeListResponse> observer) {
-        DiskInfo disk = DiskInfo.newBuilder().setVolumeCount(volumes.size()).setMaxVolumeCount(maxVolumes)
-                .setActiveVolumeCount(volumes.size()).setFreeVolumeCount(maxVolumes - volumes.size()).addAllVolumeInfos(volumes)
-                .addAllEcShardInfos(ecVolumes).build();
+        DiskInfo disk = DiskInfo.newBuilder()
+                .setVolumeCount(volumes.size())
+                .setMaxVolumeCount(maxVolumes)
+                .setActiveVolumeCount(volumes.size())
+                .setFreeVolumeCount(maxVolumes - volumes.size())
+                .addAllVolumeInfos(volumes)
+                .addAllEcShardInfos(ecVolumes)
+                .build();
         DiskInfo summary = disk.toBuilder().clearVolumeInfos().build();
-        DataNodeInfo node = DataNodeInfo.newBuilder().setId("127.0.0.1:" + FakeCluster.VOLUME_HTTP_PORT)
-                .setGrpcPort(volumeServerGrpcPort).putDiskInfos("", disk).build();
-        RackInfo rack = RackInfo.newBuilder().setId("r1").addDataNodeInfos(node).addAllDataNodeInfos(moreServers)
-                .putDiskInfos("", summary).build();
-        DataCenterInfo center = DataCenterInfo.newBuilder().setId("dc1").addRackInfos(rack).putDiskInfos("", summary).build();
-        respond(observer, VolumeListResponse.newBuilder().setVolumeSizeLimitMb(30_720).setTopologyInfo(
-                TopologyInfo.newBuilder().setId("topo").addDataCenterInfos(center).putDiskInfos("", summary)).build());
+        DataNodeInfo node = DataNodeInfo.newBuilder()
+                .setId("127.0.0.1:" + FakeCluster.VOLUME_HTTP_PORT)
+                .setGrpcPort(volumeServerGrpcPort)
+                .putDiskInfos("", disk)
+                .build();
+        RackInfo rack = RackInfo.newBuilder()
+                .setId("r1")
+                .addDataNodeInfos(node)
+                .addAllDataNodeInfos(moreServers)
+                .putDiskInfos("", summary)
+                .build();
+        DataCenterInfo center = DataCenterInfo.newBuilder()
+                .setId("dc1")
+                .addRackInfos(rack)
+                .putDiskInfos("", summary)
+                .build();
+        respond(
+                observer,
+                VolumeListResponse.newBuilder()
+                        .setVolumeSizeLimitMb(30_720)
+                        .setTopologyInfo(TopologyInfo.newBuilder()
+                                .setId("topo")
+                                .addDataCenterInfos(center)
+                                .putDiskInfos("", summary))
+                        .build());
     }
 
     @Override
     public void collectionList(CollectionListRequest request, StreamObserver<CollectionListResponse> observer) {
         CollectionListResponse.Builder list = CollectionListResponse.newBuilder();
-        Stream.concat(volumes.stream().map(VolumeInformationMessage::getCollection), emptyCollections.stream()).distinct()
+        Stream.concat(volumes.stream().map(VolumeInformationMessage::getCollection), emptyCollections.stream())
+                .distinct()
                 .forEach(name -> list.addCollections(Collection.newBuilder().setName(name)));
         respond(observer, list.build());
     }
@@ -138,36 +175,58 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
     public void leaseAdminToken(LeaseAdminTokenRequest request, StreamObserver<LeaseAdminTokenResponse> observer) {
         messages.add(request.getMessage());
         if (!otherHolder.isEmpty() && rejections.getAndDecrement() > 0) {
-            observer.onError(ErrorCode.LOCK_HELD.asException(Status.UNKNOWN.withDescription("already locked by " + otherHolder + ": ")));
+            observer.onError(ErrorCode.LOCK_HELD.asException(
+                    Status.UNKNOWN.withDescription("already locked by " + otherHolder + ": ")));
             return;
         }
         otherHolder = "";
-        respond(observer, LeaseAdminTokenResponse.newBuilder().setToken(token.get()).setLockTsNs(8).build());
+        respond(
+                observer,
+                LeaseAdminTokenResponse.newBuilder()
+                        .setToken(token.get())
+                        .setLockTsNs(8)
+                        .build());
     }
 
     @Override
-    public void getAdminLockStatus(GetAdminLockStatusRequest request, StreamObserver<GetAdminLockStatusResponse> observer) {
-        respond(observer, GetAdminLockStatusResponse.newBuilder()
-                .setIsLocked(!otherHolder.isEmpty()).setClientName(otherHolder).setMessage("volume.balance").build());
+    public void getAdminLockStatus(
+            GetAdminLockStatusRequest request, StreamObserver<GetAdminLockStatusResponse> observer) {
+        respond(
+                observer,
+                GetAdminLockStatusResponse.newBuilder()
+                        .setIsLocked(!otherHolder.isEmpty())
+                        .setClientName(otherHolder)
+                        .setMessage("volume.balance")
+                        .build());
     }
 
     @Override
-    public void releaseAdminToken(ReleaseAdminTokenRequest request, StreamObserver<ReleaseAdminTokenResponse> observer) {
+    public void releaseAdminToken(
+            ReleaseAdminTokenRequest request, StreamObserver<ReleaseAdminTokenResponse> observer) {
         if (request.getPreviousToken() == token.get() && request.getPreviousLockTime() == 8) releases.incrementAndGet();
         respond(observer, ReleaseAdminTokenResponse.getDefaultInstance());
     }
 
     @Override
     public void ping(PingRequest request, StreamObserver<PingResponse> observer) {
-        respond(observer, PingResponse.newBuilder().setStartTimeNs(1_000_000).setRemoteTimeNs(2_500_000).setStopTimeNs(3_000_000).build());
+        respond(
+                observer,
+                PingResponse.newBuilder()
+                        .setStartTimeNs(1_000_000)
+                        .setRemoteTimeNs(2_500_000)
+                        .setStopTimeNs(3_000_000)
+                        .build());
     }
 
     @Override
     public void raftListClusterServers(
             RaftListClusterServersRequest request, StreamObserver<RaftListClusterServersResponse> observer) {
         RaftListClusterServersResponse.Builder list = RaftListClusterServersResponse.newBuilder();
-        masters.forEach(id -> list.addClusterServers(ClusterServers.newBuilder().setId(id).setAddress("grpc of " + id)
-                .setSuffrage("Voter").setIsLeader(id.equals(masters.getFirst()))));
+        masters.forEach(id -> list.addClusterServers(ClusterServers.newBuilder()
+                .setId(id)
+                .setAddress("grpc of " + id)
+                .setSuffrage("Voter")
+                .setIsLeader(id.equals(masters.getFirst()))));
         respond(observer, list.build());
     }
 
@@ -183,7 +242,9 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
         if (masters.removeIf(id -> ServerAddress.parse(id).isSameServer(gone))) {
             respond(observer, RaftRemoveServerResponse.getDefaultInstance());
         } else {
-            observer.onError(Status.FAILED_PRECONDITION.withDescription(request.getId() + " is not a member").asRuntimeException());
+            observer.onError(Status.FAILED_PRECONDITION
+                    .withDescription(request.getId() + " is not a member")
+                    .asRuntimeException());
         }
     }
 
@@ -195,7 +256,12 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
         String next = request.getTargetId().isEmpty() ? masters.get(1) : request.getTargetId();
         masters.remove(next);
         masters.addFirst(next);
-        respond(observer, RaftLeadershipTransferResponse.newBuilder().setPreviousLeader(before).setNewLeader(next).build());
+        respond(
+                observer,
+                RaftLeadershipTransferResponse.newBuilder()
+                        .setPreviousLeader(before)
+                        .setNewLeader(next)
+                        .build());
     }
 
     static <T> void respond(StreamObserver<T> observer, T value) {
@@ -207,7 +273,10 @@ final class FakeMaster extends SeaweedGrpc.SeaweedImplBase {
     void setReadOnly(int id, boolean readOnly) {
         List<VolumeInformationMessage> changed = new ArrayList<>();
         for (VolumeInformationMessage volume : volumes) {
-            changed.add(volume.getId() == id ? volume.toBuilder().setReadOnly(readOnly).build() : volume);
+            changed.add(
+                    volume.getId() == id
+                            ? volume.toBuilder().setReadOnly(readOnly).build()
+                            : volume);
         }
         volumes.clear();
         volumes.addAll(changed);

@@ -27,21 +27,25 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase {
     final List<ScrubVolumeRequest> scrubs = new CopyOnWriteArrayList<>();
     private final FakeMaster master;
     /** Response to scrub requests. */
-    volatile ScrubVolumeResponse scrub = ScrubVolumeResponse.newBuilder().setTotalVolumes(2).setTotalFiles(20).build();
+    volatile ScrubVolumeResponse scrub = ScrubVolumeResponse.newBuilder()
+            .setTotalVolumes(2)
+            .setTotalFiles(20)
+            .build();
     /** If set, mark requests succeed but have no effect. */
     volatile boolean ignoresMarks;
     /** If set, the server cannot reach the master. */
     volatile boolean isPartitioned;
 
     /** Runs before each mark. */
-    volatile Runnable onMark = () -> { };
+    volatile Runnable onMark = () -> {};
 
     FakeVolumeServer(FakeMaster master) {
         this.master = master;
     }
 
     @Override
-    public void volumeMarkReadonly(VolumeMarkReadonlyRequest request, StreamObserver<VolumeMarkReadonlyResponse> observer) {
+    public void volumeMarkReadonly(
+            VolumeMarkReadonlyRequest request, StreamObserver<VolumeMarkReadonlyResponse> observer) {
         onMark.run();
         marks.add(request);
         if (!ignoresMarks) master.setReadOnly(request.getVolumeId(), true);
@@ -49,7 +53,8 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase {
     }
 
     @Override
-    public void volumeMarkWritable(VolumeMarkWritableRequest request, StreamObserver<VolumeMarkWritableResponse> observer) {
+    public void volumeMarkWritable(
+            VolumeMarkWritableRequest request, StreamObserver<VolumeMarkWritableResponse> observer) {
         if (!ignoresMarks) master.setReadOnly(request.getVolumeId(), false);
         FakeMaster.respond(observer, VolumeMarkWritableResponse.getDefaultInstance());
     }
@@ -62,10 +67,16 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase {
 
     @Override
     public void volumeStatus(VolumeStatusRequest request, StreamObserver<VolumeStatusResponse> observer) {
-        master.volumes.stream().filter(volume -> volume.getId() == request.getVolumeId()).findFirst().ifPresentOrElse(
-                volume -> FakeMaster.respond(observer, VolumeStatusResponse.newBuilder().setIsReadOnly(volume.getReadOnly()).build()),
-                () -> observer.onError(
-                        ErrorCode.VOLUME_NOT_FOUND.asException(
+        master.volumes.stream()
+                .filter(volume -> volume.getId() == request.getVolumeId())
+                .findFirst()
+                .ifPresentOrElse(
+                        volume -> FakeMaster.respond(
+                                observer,
+                                VolumeStatusResponse.newBuilder()
+                                        .setIsReadOnly(volume.getReadOnly())
+                                        .build()),
+                        () -> observer.onError(ErrorCode.VOLUME_NOT_FOUND.asException(
                                 Status.UNKNOWN.withDescription("not found volume id " + request.getVolumeId()))));
     }
 
@@ -76,16 +87,27 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase {
     }
 
     @Override
-    public void volumeServerStatus(VolumeServerStatusRequest request, StreamObserver<VolumeServerStatusResponse> observer) {
-        FakeMaster.respond(observer, VolumeServerStatusResponse.newBuilder().setVersion("4.44").build());
+    public void volumeServerStatus(
+            VolumeServerStatusRequest request, StreamObserver<VolumeServerStatusResponse> observer) {
+        FakeMaster.respond(
+                observer,
+                VolumeServerStatusResponse.newBuilder().setVersion("4.44").build());
     }
 
     @Override
     public void ping(PingRequest request, StreamObserver<PingResponse> observer) {
         if (isPartitioned) {
-            observer.onError(Status.UNKNOWN.withDescription("no route to " + request.getTarget()).asRuntimeException());
+            observer.onError(Status.UNKNOWN
+                    .withDescription("no route to " + request.getTarget())
+                    .asRuntimeException());
             return;
         }
-        FakeMaster.respond(observer, PingResponse.newBuilder().setStartTimeNs(0).setRemoteTimeNs(0).setStopTimeNs(0).build());
+        FakeMaster.respond(
+                observer,
+                PingResponse.newBuilder()
+                        .setStartTimeNs(0)
+                        .setRemoteTimeNs(0)
+                        .setStopTimeNs(0)
+                        .build());
     }
 }

@@ -25,9 +25,10 @@ class RaftCommandsTest {
     @Test
     void listsMastersAndLeader() throws Exception {
         assertThat(cluster.shell("cluster.raft.ps")).isTrue();
-        assertThat(cluster.out()).isEqualTo("the raft cluster has 2 servers\n"
-                + "  * " + FIRST + " grpc of " + FIRST + " (Leader)\n"
-                + "  * " + SECOND + " grpc of " + SECOND + " (Voter)\n");
+        assertThat(cluster.out())
+                .isEqualTo("the raft cluster has 2 servers\n"
+                        + "  * " + FIRST + " grpc of " + FIRST + " (Leader)\n"
+                        + "  * " + SECOND + " grpc of " + SECOND + " (Voter)\n");
 
         assertThat(cluster.shell("cluster.raft.ps -o=json")).isTrue();
         assertThat(cluster.out()).startsWith("[{").contains("\"id\":\"" + FIRST + "\"", "\"leader\":true");
@@ -42,7 +43,8 @@ class RaftCommandsTest {
         assertThat(cluster.err()).contains("-id is required");
         assertThat(cluster.shell("cluster.raft.add -id=:x")).isFalse();
         assertThat(cluster.err()).contains("-id must be a master's host:port", ":x");
-        assertThat(cluster.shell("cluster.raft.add -id=10.0.0.4:9333 -voter=false")).isFalse();
+        assertThat(cluster.shell("cluster.raft.add -id=10.0.0.4:9333 -voter=false"))
+                .isFalse();
         assertThat(cluster.err()).contains("every master becomes a voter");
         assertThat(cluster.master.masters).hasSize(3);
     }

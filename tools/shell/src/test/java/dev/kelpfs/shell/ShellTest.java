@@ -33,7 +33,10 @@ class ShellTest {
     @BeforeEach
     void addVolumes() {
         cluster.master.volumes.add(FakeMaster.volume(3, "").build());
-        cluster.master.volumes.add(FakeMaster.volume(7, "pics").setReadOnly(true).setReplicaPlacement(1).build());
+        cluster.master.volumes.add(FakeMaster.volume(7, "pics")
+                .setReadOnly(true)
+                .setReplicaPlacement(1)
+                .build());
     }
 
     @AfterEach
@@ -45,7 +48,10 @@ class ShellTest {
     void helpNeedsNoMasterAndListsEveryCommand() throws Exception {
         assertThat(cluster.shell("help", "? volume.list", "help nonsense")).isFalse();
         assertThat(cluster.out())
-                .contains("  lock                          \t# acquire the exclusive admin lock", "  cluster.check  ", "  volume.vacuum  ")
+                .contains(
+                        "  lock                          \t# acquire the exclusive admin lock",
+                        "  cluster.check  ",
+                        "  volume.vacuum  ")
                 .contains("volume.list: list all volumes", "For options, run: volume.list -h");
         assertThat(cluster.err()).contains("unknown command: nonsense");
     }
@@ -60,37 +66,64 @@ class ShellTest {
         assertThat(cluster.err()).contains("flag provided but not defined: -nonsense", "Usage of volume.list:");
         assertThat(cluster.shell("volume.list 'open")).isFalse();
         assertThat(cluster.err()).contains("unterminated ' quote");
-        assertThat(cluster.shell("volume.list -h", "", " ; ", "exit", "nonsense")).isTrue();
-        assertThat(cluster.err()).contains("Usage of volume.list:", "-collectionPattern").doesNotContain("nonsense", "-options");
+        assertThat(cluster.shell("volume.list -h", "", " ; ", "exit", "nonsense"))
+                .isTrue();
+        assertThat(cluster.err())
+                .contains("Usage of volume.list:", "-collectionPattern")
+                .doesNotContain("nonsense", "-options");
     }
 
     @Test
     void auditsMutatingCommandsWithSecretsRedacted() {
-        assertThat(Stream.of("volume.list", "volume.balance", "volume.balance -apply", "volume.balance -force", "ec.encode -volumeId=7",
-                "ec.encode -volumeId=7 -apply=false", "s3.bucket.quota -name=a", "s3.bucket.quota -name=a -op=remove", "volume.fsck",
-                "fs.rm -r /a", "lock", "remote.cache -dir=/a -dryRun").filter(ShellTest::changes)).containsExactly("volume.balance -apply",
-                        "volume.balance -force", "ec.encode -volumeId=7", "s3.bucket.quota -name=a -op=remove", "fs.rm -r /a");
-        assertThat(ShellCommands.all().stream().map(ShellCommand::name)).containsAll(ChangeRecorder.MUTATING_FLAGS.keySet());
-        assertThat(ChangeRecorder.text(ShellLine.words("s3.configure -access_key=ID -secret_key=S -user 'a b' -secret_key S"
-                + " -x=https://u:p@host/a?token=S"))).isEqualTo("s3.configure -access_key=ID -secret_key=… -user 'a b' -secret_key …"
-                        + " -x=https://host/…");
+        assertThat(Stream.of(
+                                "volume.list",
+                                "volume.balance",
+                                "volume.balance -apply",
+                                "volume.balance -force",
+                                "ec.encode -volumeId=7",
+                                "ec.encode -volumeId=7 -apply=false",
+                                "s3.bucket.quota -name=a",
+                                "s3.bucket.quota -name=a -op=remove",
+                                "volume.fsck",
+                                "fs.rm -r /a",
+                                "lock",
+                                "remote.cache -dir=/a -dryRun")
+                        .filter(ShellTest::changes))
+                .containsExactly(
+                        "volume.balance -apply",
+                        "volume.balance -force",
+                        "ec.encode -volumeId=7",
+                        "s3.bucket.quota -name=a -op=remove",
+                        "fs.rm -r /a");
+        assertThat(ShellCommands.all().stream().map(ShellCommand::name))
+                .containsAll(ChangeRecorder.MUTATING_FLAGS.keySet());
+        assertThat(ChangeRecorder.text(
+                        ShellLine.words("s3.configure -access_key=ID -secret_key=S -user 'a b' -secret_key S"
+                                + " -x=https://u:p@host/a?token=S")))
+                .isEqualTo("s3.configure -access_key=ID -secret_key=… -user 'a b' -secret_key … -x=https://host/…");
     }
 
     private static boolean changes(String line) {
         List<String> words = ShellLine.words(line);
-        ShellCommand command = ShellCommands.all().stream().filter(each -> each.name().equals(words.getFirst())).findFirst().orElseThrow();
-        ParseResult read = new CommandLine(command.flags(), Map.of(), file -> Optional.empty()).read(words.subList(1, words.size()));
+        ShellCommand command = ShellCommands.all().stream()
+                .filter(each -> each.name().equals(words.getFirst()))
+                .findFirst()
+                .orElseThrow();
+        ParseResult read = new CommandLine(command.flags(), Map.of(), file -> Optional.empty())
+                .read(words.subList(1, words.size()));
         return read instanceof ParseResult.Parsed(var flags, var _) && ChangeRecorder.isMutating(command, flags);
     }
 
     @Test
     void mutatingCommandRequiresLock() throws Exception {
-        assertThat(cluster.shell("volume.delete -node=127.0.0.1:8080 -volumeId=3")).isFalse();
-        assertThat(cluster.err()).isEqualTo(
-                "error: volume.delete: changing the cluster requires the admin lock; run lock first\n");
+        assertThat(cluster.shell("volume.delete -node=127.0.0.1:8080 -volumeId=3"))
+                .isFalse();
+        assertThat(cluster.err())
+                .isEqualTo("error: volume.delete: changing the cluster requires the admin lock; run lock first\n");
         assertThat(cluster.master.volumes).hasSize(2);
 
-        assertThat(cluster.shell("lock; volume.delete -node=127.0.0.1:8080 -volumeId=3; unlock; unlock")).isTrue();
+        assertThat(cluster.shell("lock; volume.delete -node=127.0.0.1:8080 -volumeId=3; unlock; unlock"))
+                .isTrue();
         assertThat(cluster.out()).startsWith("deleted volume 3 from 127.0.0.1:8080");
         assertThat(cluster.master.volumes).hasSize(1);
         Await.until("the lock is released", Await.MAX_TIMEOUT, () -> cluster.master.releases.get() == 1);
@@ -107,7 +140,8 @@ class ShellTest {
         cluster.master.otherHolder = "10.0.0.1";
         cluster.master.rejections.set(2);
         assertThat(cluster.shell("lock")).isTrue();
-        assertThat(cluster.err()).isEqualTo("waiting for the lock, currently held by 10.0.0.1 (volume.balance)\nlock acquired\n");
+        assertThat(cluster.err())
+                .isEqualTo("waiting for the lock, currently held by 10.0.0.1 (volume.balance)\nlock acquired\n");
     }
 
     @Test
@@ -133,17 +167,30 @@ class ShellTest {
 
     @Test
     void filtersVolumeTree() throws Exception {
-        assertThat(cluster.shell("volume.list -readonly", "volume.list -writable -v=4", "volume.list -collectionPattern=x*")).isTrue();
+        assertThat(cluster.shell(
+                        "volume.list -readonly", "volume.list -writable -v=4", "volume.list -collectionPattern=x*"))
+                .isTrue();
         String text = cluster.out();
-        assertThat(text.lines().filter(line -> line.startsWith("          volume"))).singleElement().asString().contains("Id:7,");
+        assertThat(text.lines().filter(line -> line.startsWith("          volume")))
+                .singleElement()
+                .asString()
+                .contains("Id:7,");
         assertThat(text.lines().filter(line -> line.startsWith("Topology"))).hasSize(3);
-        assertThat(text.lines().filter(line -> line.startsWith("  DataCenter dc1 hdd"))).hasSize(2);
+        assertThat(text.lines().filter(line -> line.startsWith("  DataCenter dc1 hdd")))
+                .hasSize(2);
         assertThat(text).endsWith("total size:0 file_count:0\n");
 
         assertThat(cluster.shell("volume.list -o=json -volumeId=7")).isTrue();
         JsonNode json = new JsonMapper().readTree(cluster.out());
-        JsonNode node = json.get("dataCenters").get(0).get("racks").get(0).get("nodes").get(0);
-        assertThat(node.get("disks").get(0).get("volumes").get(0).get("collection").asString()).isEqualTo("pics");
+        JsonNode node =
+                json.get("dataCenters").get(0).get("racks").get(0).get("nodes").get(0);
+        assertThat(node.get("disks")
+                        .get(0)
+                        .get("volumes")
+                        .get(0)
+                        .get("collection")
+                        .asString())
+                .isEqualTo("pics");
         assertThat(node.get("address").asString()).startsWith("127.0.0.1:8080.");
         assertThat(json.get("sums").get("size").asLong()).isEqualTo(7000);
 
@@ -162,44 +209,59 @@ class ShellTest {
 
     @Test
     void marksVolumesAndVerifiesResult() throws Exception {
-        assertThat(cluster.shell("lock", "volume.mark -node 127.0.0.1:8080 -volumeId 3 -readonlyCanDelete")).isTrue();
+        assertThat(cluster.shell("lock", "volume.mark -node 127.0.0.1:8080 -volumeId 3 -readonlyCanDelete"))
+                .isTrue();
         assertThat(cluster.volumeServer.marks).singleElement().satisfies(mark -> {
             assertThat(mark.getPersist()).isTrue();
             assertThat(mark.getCanDelete()).isTrue();
         });
-        assertThat(cluster.shell("lock", "volume.mark -collection=pics -writable")).isTrue();
+        assertThat(cluster.shell("lock", "volume.mark -collection=pics -writable"))
+                .isTrue();
         assertThat(cluster.out()).contains("volume 7 on 127.0.0.1:8080.", " is now writable");
 
         cluster.volumeServer.ignoresMarks = true;
-        assertThat(cluster.shell("lock", "volume.mark -collection=_default -writable")).isFalse();
+        assertThat(cluster.shell("lock", "volume.mark -collection=_default -writable"))
+                .isFalse();
         assertThat(cluster.err()).contains("failed to mark 1 of 1 replicas: volume 3", "still read-only");
     }
 
     @Test
     void rejectsInvalidMarkArguments() throws Exception {
-        assertThat(cluster.shell("lock", "volume.mark -collection=pics", "volume.mark -collection=pics -writable -readonly",
-                "volume.mark -node=127.0.0.1:8080 -writable", "volume.mark -node=10.1.1.1:8080 -volumeId=3 -writable",
-                "volume.mark -node=127.0.0.1:8080 -volumeId=9 -writable", "volume.mark -collection=no -readonly",
-                "volume.mark -node=127.0.0.1:8080 -volumeId=3 -collection=pics -readonly")).isFalse();
-        assertThat(cluster.err().lines()).containsExactly(
-                "error: volume.mark: specify exactly one of -writable, -readonly and -readonlyCanDelete",
-                "error: volume.mark: specify exactly one of -writable, -readonly and -readonlyCanDelete",
-                "error: volume.mark: -volumeId is required",
-                "error: volume.mark: volume server 10.1.1.1:8080 not found; known servers: 127.0.0.1:8080",
-                "error: volume.mark: volume 9 is not on 127.0.0.1:8080 or any other server",
-                "error: volume.mark: collection no has no volumes",
-                "error: volume.mark: specify either -node and -volumeId, or -collection");
+        assertThat(cluster.shell(
+                        "lock",
+                        "volume.mark -collection=pics",
+                        "volume.mark -collection=pics -writable -readonly",
+                        "volume.mark -node=127.0.0.1:8080 -writable",
+                        "volume.mark -node=10.1.1.1:8080 -volumeId=3 -writable",
+                        "volume.mark -node=127.0.0.1:8080 -volumeId=9 -writable",
+                        "volume.mark -collection=no -readonly",
+                        "volume.mark -node=127.0.0.1:8080 -volumeId=3 -collection=pics -readonly"))
+                .isFalse();
+        assertThat(cluster.err().lines())
+                .containsExactly(
+                        "error: volume.mark: specify exactly one of -writable, -readonly and -readonlyCanDelete",
+                        "error: volume.mark: specify exactly one of -writable, -readonly and -readonlyCanDelete",
+                        "error: volume.mark: -volumeId is required",
+                        "error: volume.mark: volume server 10.1.1.1:8080 not found; known servers: 127.0.0.1:8080",
+                        "error: volume.mark: volume 9 is not on 127.0.0.1:8080 or any other server",
+                        "error: volume.mark: collection no has no volumes",
+                        "error: volume.mark: specify either -node and -volumeId, or -collection");
         assertThat(cluster.volumeServer.marks).isEmpty();
     }
 
     @Test
     void vacuumsRequestedVolumes() throws Exception {
-        assertThat(cluster.shell("lock", "volume.vacuum -garbageThreshold=0.1 -volumeId=3,7", "volume.vacuum -collection pics")).isTrue();
-        assertThat(cluster.master.vacuums).extracting(vacuum -> vacuum.getVolumeId()).containsExactly(3, 7, 0);
+        assertThat(cluster.shell(
+                        "lock", "volume.vacuum -garbageThreshold=0.1 -volumeId=3,7", "volume.vacuum -collection pics"))
+                .isTrue();
+        assertThat(cluster.master.vacuums)
+                .extracting(vacuum -> vacuum.getVolumeId())
+                .containsExactly(3, 7, 0);
         assertThat(cluster.master.vacuums.getLast().getCollection()).isEqualTo("pics");
         assertThat(cluster.master.messages).contains("");
 
-        assertThat(cluster.shell("lock", "volume.vacuum -volumeId=3,99", "volume.vacuum -garbageThreshold=2")).isFalse();
+        assertThat(cluster.shell("lock", "volume.vacuum -volumeId=3,99", "volume.vacuum -garbageThreshold=2"))
+                .isFalse();
         assertThat(cluster.err()).contains("volume 99 not found", "-garbageThreshold must be between 0 and 1");
         assertThat(cluster.master.vacuums).hasSize(3);
     }
@@ -207,33 +269,66 @@ class ShellTest {
     @Test
     void scrubFailsOnBrokenVolume() throws Exception {
         assertThat(cluster.shell("lock", "volume.scrub")).isTrue();
-        assertThat(cluster.out()).contains(
-                ": 2 volumes with 20 files, 0 broken\n", "total: 1 servers, 2 volumes with 20 files, 0 broken\n");
-        assertThat(cluster.volumeServer.scrubs).singleElement().isEqualTo(
-                ScrubVolumeRequest.newBuilder().setMode(VolumeScrubMode.FULL).build());
+        assertThat(cluster.out())
+                .contains(
+                        ": 2 volumes with 20 files, 0 broken\n",
+                        "total: 1 servers, 2 volumes with 20 files, 0 broken\n");
+        assertThat(cluster.volumeServer.scrubs)
+                .singleElement()
+                .isEqualTo(ScrubVolumeRequest.newBuilder()
+                        .setMode(VolumeScrubMode.FULL)
+                        .build());
 
-        cluster.volumeServer.scrub = ScrubVolumeResponse.newBuilder().setTotalVolumes(1).setTotalFiles(10)
-                .addBrokenVolumeIds(7).addDetails("volume 7: bad").build();
-        assertThat(cluster.shell("lock",
-                "volume.scrub -node=127.0.0.1:8080 -volumeId=7 -mode=index -markBrokenReadonly -details")).isFalse();
+        cluster.volumeServer.scrub = ScrubVolumeResponse.newBuilder()
+                .setTotalVolumes(1)
+                .setTotalFiles(10)
+                .addBrokenVolumeIds(7)
+                .addDetails("volume 7: bad")
+                .build();
+        assertThat(cluster.shell(
+                        "lock",
+                        "volume.scrub -node=127.0.0.1:8080 -volumeId=7 -mode=index -markBrokenReadonly -details"))
+                .isFalse();
         assertThat(cluster.out()).contains("  volume 7: bad\n", "1 broken");
         assertThat(cluster.err()).contains("broken: volume 7 on 127.0.0.1:8080");
-        assertThat(cluster.volumeServer.scrubs.getLast()).isEqualTo(ScrubVolumeRequest.newBuilder()
-                .setMode(VolumeScrubMode.INDEX).addVolumeIds(7).setMarkBrokenVolumesReadonly(true).build());
+        assertThat(cluster.volumeServer.scrubs.getLast())
+                .isEqualTo(ScrubVolumeRequest.newBuilder()
+                        .setMode(VolumeScrubMode.INDEX)
+                        .addVolumeIds(7)
+                        .setMarkBrokenVolumesReadonly(true)
+                        .build());
         assertThat(cluster.shell("lock", "volume.scrub -o=json")).isFalse();
-        assertThat(new JsonMapper().readTree(cluster.out()).get(0).get("broken").get(0).asInt()).isEqualTo(7);
+        assertThat(new JsonMapper()
+                        .readTree(cluster.out())
+                        .get(0)
+                        .get("broken")
+                        .get(0)
+                        .asInt())
+                .isEqualTo(7);
 
         cluster.err();
-        assertThat(cluster.shell("volume.scrub", "lock", "volume.scrub -mode=all", "volume.scrub -volumeId=3,99", "volume.scrub -node=x:1",
-                "volume.scrub -maxParallelization=0")).isFalse();
-        assertThat(cluster.err()).contains("requires the admin lock", "-mode must be index, local or full", "volume 99 not found;",
-                "volume server x:1 not found", "-maxParallelization must be between 1 and");
+        assertThat(cluster.shell(
+                        "volume.scrub",
+                        "lock",
+                        "volume.scrub -mode=all",
+                        "volume.scrub -volumeId=3,99",
+                        "volume.scrub -node=x:1",
+                        "volume.scrub -maxParallelization=0"))
+                .isFalse();
+        assertThat(cluster.err())
+                .contains(
+                        "requires the admin lock",
+                        "-mode must be index, local or full",
+                        "volume 99 not found;",
+                        "volume server x:1 not found",
+                        "-maxParallelization must be between 1 and");
         assertThat(cluster.volumeServer.scrubs).hasSize(3);
     }
 
     @Test
     void collectionListCountsEachVolumeOnce() throws Exception {
-        cluster.master.volumes.add(FakeMaster.volume(7, "pics").setReplicaPlacement(1).build());
+        cluster.master.volumes.add(
+                FakeMaster.volume(7, "pics").setReplicaPlacement(1).build());
         assertThat(cluster.shell("collection.list")).isTrue();
         assertThat(cluster.out()).isEqualTo("""
                 collection:""\tvolumeCount:1\tsize:3000\tfileCount:10\tdeletedBytes:50\tdeletion:1
@@ -251,19 +346,26 @@ class ShellTest {
         assertThat(cluster.shell("lock", "collection.delete -collection=pics")).isTrue();
         assertThat(cluster.out()).contains("would delete 1 volume replicas", "-apply");
         assertThat(cluster.master.volumes).hasSize(2);
-        assertThat(cluster.shell("lock", "collection.delete -collection=pics -apply")).isTrue();
+        assertThat(cluster.shell("lock", "collection.delete -collection=pics -apply"))
+                .isTrue();
         assertThat(cluster.out()).isEqualTo("collection pics is deleted\n");
-        assertThat(cluster.shell("lock", "collection.delete -collection=_default_ -force")).isTrue();
+        assertThat(cluster.shell("lock", "collection.delete -collection=_default_ -force"))
+                .isTrue();
         assertThat(cluster.master.volumes).isEmpty();
-        assertThat(cluster.shell("lock", "collection.delete -collection=pics -apply", "collection.delete -apply")).isFalse();
+        assertThat(cluster.shell("lock", "collection.delete -collection=pics -apply", "collection.delete -apply"))
+                .isFalse();
         assertThat(cluster.err()).contains("collection pics not found", "-collection is required");
     }
 
     @Test
     void listsProcesses() throws Exception {
         assertThat(cluster.shell("cluster.ps")).isTrue();
-        assertThat(cluster.out()).contains("* masters 1\n  * 127.0.0.1:9333.", " (leader)\n", "* volume servers 1\n  * data center dc1\n"
-                + "    * rack r1\n      * 127.0.0.1:8080.", " 4.44\n");
+        assertThat(cluster.out())
+                .contains(
+                        "* masters 1\n  * 127.0.0.1:9333.",
+                        " (leader)\n",
+                        "* volume servers 1\n  * data center dc1\n" + "    * rack r1\n      * 127.0.0.1:8080.",
+                        " 4.44\n");
         assertThat(cluster.shell("cluster.ps -o=json")).isTrue();
         JsonNode json = new JsonMapper().readTree(cluster.out());
         assertThat(json.get("volumeServers").get(0).get("version").asString()).isEqualTo("4.44");
@@ -273,8 +375,13 @@ class ShellTest {
     @Test
     void checkFailsWhenPingFails() throws Exception {
         assertThat(cluster.shell("cluster.check")).isTrue();
-        assertThat(cluster.out()).contains("the cluster has 0 filers: []", "the cluster has 1 volume servers: [127.0.0.1:8080.",
-                "checking master 127.0.0.1:9333.", "ok round trip 2.000ms clock delta 0.500ms", "checking volume server 127.0.0.1:8080.");
+        assertThat(cluster.out())
+                .contains(
+                        "the cluster has 0 filers: []",
+                        "the cluster has 1 volume servers: [127.0.0.1:8080.",
+                        "checking master 127.0.0.1:9333.",
+                        "ok round trip 2.000ms clock delta 0.500ms",
+                        "checking volume server 127.0.0.1:8080.");
 
         cluster.volumeServer.isPartitioned = true;
         cluster.master.maxVolumes = 0;
@@ -300,6 +407,7 @@ class ShellTest {
         cluster.master.address = gone.master.address;
         cluster.timeout = Duration.ofSeconds(1);
         assertThat(cluster.shell("volume.list")).isFalse();
-        assertThat(cluster.err()).contains("among masters [127.0.0.1:9333.", "no leader found", "check that the masters are running");
+        assertThat(cluster.err())
+                .contains("among masters [127.0.0.1:9333.", "no leader found", "check that the masters are running");
     }
 }

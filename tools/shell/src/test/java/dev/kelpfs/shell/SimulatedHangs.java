@@ -73,7 +73,9 @@ final class SimulatedHangs implements Ticker {
 
         @Override
         public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-            return unresponsive.contains(server.grpc()) ? new NoResponse<>(options.getDeadline()) : others.to(server).newCall(method, options);
+            return unresponsive.contains(server.grpc())
+                    ? new NoResponse<>(options.getDeadline())
+                    : others.to(server).newCall(method, options);
         }
 
         @Override
@@ -122,7 +124,10 @@ final class SimulatedHangs implements Ticker {
 
         @Override
         public void start(Listener<A> listener, Metadata headers) {
-            nanos.addAndGet(deadline == null ? NO_DEADLINE_DELAY.toNanos() : Math.max(0, deadline.timeRemaining(TimeUnit.NANOSECONDS)));
+            nanos.addAndGet(
+                    deadline == null
+                            ? NO_DEADLINE_DELAY.toNanos()
+                            : Math.max(0, deadline.timeRemaining(TimeUnit.NANOSECONDS)));
             listener.onClose(Status.DEADLINE_EXCEEDED.withDescription("no response"), new Metadata());
         }
 

@@ -41,8 +41,8 @@ class TerminalLinesTest {
     /** Types the given lines at a terminal. */
     private static void type(Path history, String... typed) throws IOException {
         byte[] keys = (String.join("\r", typed) + "\r").getBytes(StandardCharsets.UTF_8);
-        DumbTerminal terminal =
-                new DumbTerminal("test", "dumb", new ByteArrayInputStream(keys), new ByteArrayOutputStream(), StandardCharsets.UTF_8);
+        DumbTerminal terminal = new DumbTerminal(
+                "test", "dumb", new ByteArrayInputStream(keys), new ByteArrayOutputStream(), StandardCharsets.UTF_8);
         try (TerminalLines lines = new TerminalLines(terminal, history, ShellCommands.all())) {
             for (String line : typed) assertThat(lines.next()).contains(line);
             assertThat(lines.next()).isEmpty();

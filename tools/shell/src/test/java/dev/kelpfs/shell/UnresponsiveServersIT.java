@@ -38,16 +38,32 @@ class UnresponsiveServersIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     /** Duration of the {@code sleep} command that signals the master to stop responding. */
     private static final Duration SIGNAL = Duration.ofSeconds(7777);
+
     private static final ServerAddress FILER = new ServerAddress("127.0.0.1", 8888, 18888);
     private static final int FIRST_PORT = 18080;
     private static final int SECOND_PORT = 18081;
 
     /** Commands that contact only masters when there is no filer. */
     private static final List<String> MASTER_ONLY_COMMANDS = List.of(
-            "cluster.filers", "cluster.forget", "cluster.raft.add", "cluster.raft.ps", "cluster.raft.remove",
-            "cluster.raft.transferLeader", "cluster.repairs", "cluster.status", "collection.delete", "collection.list",
-            "ec.check.replication", "fs.mergeVolumes", "lock", "unlock", "volume.grow",
-            "volume.list", "volume.vacuum", "volume.vacuum.disable", "volume.vacuum.enable");
+            "cluster.filers",
+            "cluster.forget",
+            "cluster.raft.add",
+            "cluster.raft.ps",
+            "cluster.raft.remove",
+            "cluster.raft.transferLeader",
+            "cluster.repairs",
+            "cluster.status",
+            "collection.delete",
+            "collection.list",
+            "ec.check.replication",
+            "fs.mergeVolumes",
+            "lock",
+            "unlock",
+            "volume.grow",
+            "volume.list",
+            "volume.vacuum",
+            "volume.vacuum.disable",
+            "volume.vacuum.enable");
 
     private final FakeCluster cluster;
     private final SoftAssertions softly = new SoftAssertions();
@@ -66,8 +82,10 @@ class UnresponsiveServersIT {
 
     @Test
     void everyCommandIsCovered() {
-        assertThat(ShellCommands.all().stream().map(ShellCommand::name)).containsExactlyInAnyOrderElementsOf(
-                Stream.concat(CommandLines.ALL.keySet().stream(), CommandLines.LOCAL_COMMANDS.stream()).toList());
+        assertThat(ShellCommands.all().stream().map(ShellCommand::name))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(CommandLines.ALL.keySet().stream(), CommandLines.LOCAL_COMMANDS.stream())
+                                .toList());
     }
 
     @Test
@@ -78,7 +96,10 @@ class UnresponsiveServersIT {
                 if (time.equals(SIGNAL)) servers.silence(cluster.master.address);
                 else servers.pause(time);
             };
-            check(line, servers, "127.0.0.1:9333",
+            check(
+                    line,
+                    servers,
+                    "127.0.0.1:9333",
                     cluster.shellWith(servers, pause, Optional.empty(), "lock", "sleep " + SIGNAL.toSeconds(), line));
         }
         SimulatedHangs servers = cluster.unresponsiveServers().silence(cluster.master.address);
@@ -91,8 +112,13 @@ class UnresponsiveServersIT {
         addVolumes();
         for (String line : lines(command -> !MASTER_ONLY_COMMANDS.contains(command) && !contactsFiler(command))) {
             SimulatedHangs servers = cluster.unresponsiveServers()
-                    .silence(new ServerAddress("127.0.0.1", 8080, FIRST_PORT)).silence(new ServerAddress("127.0.0.1", 8081, SECOND_PORT));
-            check(line, servers, "127.0.0.1:808", cluster.shellWith(servers, servers::pause, Optional.empty(), "lock", line));
+                    .silence(new ServerAddress("127.0.0.1", 8080, FIRST_PORT))
+                    .silence(new ServerAddress("127.0.0.1", 8081, SECOND_PORT));
+            check(
+                    line,
+                    servers,
+                    "127.0.0.1:808",
+                    cluster.shellWith(servers, servers::pause, Optional.empty(), "lock", line));
         }
         softly.assertAll();
     }
@@ -101,7 +127,11 @@ class UnresponsiveServersIT {
     void reportsUnresponsiveFiler() throws Exception {
         for (String line : lines(UnresponsiveServersIT::contactsFiler)) {
             SimulatedHangs servers = cluster.unresponsiveServers().silence(FILER);
-            check(line, servers, "127.0.0.1:8888", cluster.shellWith(servers, servers::pause, Optional.of(FILER), "lock", line));
+            check(
+                    line,
+                    servers,
+                    "127.0.0.1:8888",
+                    cluster.shellWith(servers, servers::pause, Optional.of(FILER), "lock", line));
         }
         softly.assertAll();
     }
@@ -131,14 +161,19 @@ class UnresponsiveServersIT {
 
     private List<String> lines(Predicate<String> selected) throws IOException {
         Path empty = Files.writeString(directory.resolve("empty.json"), "{}");
-        return new TreeMap<>(CommandLines.ALL).entrySet().stream().filter(line -> selected.test(line.getKey()))
-                .map(line -> line.getKey() + " " + line.getValue().replace("EMPTY", empty.toString())).toList();
+        return new TreeMap<>(CommandLines.ALL)
+                .entrySet().stream()
+                        .filter(line -> selected.test(line.getKey()))
+                        .map(line -> line.getKey() + " " + line.getValue().replace("EMPTY", empty.toString()))
+                        .toList();
     }
 
     private static boolean contactsFiler(String command) {
         return command.startsWith("fs.") && !MASTER_ONLY_COMMANDS.contains(command)
-                || command.startsWith("remote.") || command.startsWith("s3.")
-                || command.startsWith("console.") || command.equals("volume.fsck");
+                || command.startsWith("remote.")
+                || command.startsWith("s3.")
+                || command.startsWith("console.")
+                || command.equals("volume.fsck");
     }
 
     private void check(String line, SimulatedHangs servers, String silentServer, ShellResult result) {
@@ -146,22 +181,46 @@ class UnresponsiveServersIT {
         boolean isList = line.startsWith("cluster.ps") && result.out().contains("request timed out");
         softly.assertThat(result.succeeded()).as("%s: %s", line, result).isEqualTo(isList);
         softly.assertThat(result.err() + result.out()).as(line).contains(silentServer);
-        softly.assertThat(Duration.ofNanos(servers.nanos())).as("%s: %s", line, result).isLessThanOrEqualTo(TIMEOUT);
+        softly.assertThat(Duration.ofNanos(servers.nanos()))
+                .as("%s: %s", line, result)
+                .isLessThanOrEqualTo(TIMEOUT);
     }
 
     /** Sets up two unresponsive volume servers, with work for every command. */
     private void addVolumes() {
         cluster.master.volumeServerGrpcPort = FIRST_PORT;
         cluster.master.maxVolumes = 20;
-        VolumeInformationMessage both = FakeMaster.volume(4, "").setReplicaPlacement(1).build();
-        for (int id : List.of(3, 6, 7, 8)) cluster.master.volumes.add(FakeMaster.volume(id, "").build());
+        VolumeInformationMessage both =
+                FakeMaster.volume(4, "").setReplicaPlacement(1).build();
+        for (int id : List.of(3, 6, 7, 8))
+            cluster.master.volumes.add(FakeMaster.volume(id, "").build());
         cluster.master.volumes.add(both);
-        cluster.master.volumes.add(FakeMaster.volume(5, "").setSize(8).setFileCount(0).setDeleteCount(0).setDeletedByteCount(0).build());
-        cluster.master.volumes.add(FakeMaster.volume(11, "").setReplicaPlacement(1).build());
-        cluster.master.ecVolumes.add(VolumeEcShardInformationMessage.newBuilder().setId(9).setEcIndexBits((1 << 14) - 1).build());
-        cluster.master.ecVolumes.add(VolumeEcShardInformationMessage.newBuilder().setId(10).setEcIndexBits((1 << 13) - 1).build());
-        DiskInfo disk = DiskInfo.newBuilder().setVolumeCount(1).setMaxVolumeCount(20).setFreeVolumeCount(19).addVolumeInfos(both).build();
-        cluster.master.moreServers.add(
-                DataNodeInfo.newBuilder().setId(CommandLines.SECOND_SERVER).setGrpcPort(SECOND_PORT).putDiskInfos("", disk).build());
+        cluster.master.volumes.add(FakeMaster.volume(5, "")
+                .setSize(8)
+                .setFileCount(0)
+                .setDeleteCount(0)
+                .setDeletedByteCount(0)
+                .build());
+        cluster.master.volumes.add(
+                FakeMaster.volume(11, "").setReplicaPlacement(1).build());
+        cluster.master.ecVolumes.add(VolumeEcShardInformationMessage.newBuilder()
+                .setId(9)
+                .setEcIndexBits((1 << 14) - 1)
+                .build());
+        cluster.master.ecVolumes.add(VolumeEcShardInformationMessage.newBuilder()
+                .setId(10)
+                .setEcIndexBits((1 << 13) - 1)
+                .build());
+        DiskInfo disk = DiskInfo.newBuilder()
+                .setVolumeCount(1)
+                .setMaxVolumeCount(20)
+                .setFreeVolumeCount(19)
+                .addVolumeInfos(both)
+                .build();
+        cluster.master.moreServers.add(DataNodeInfo.newBuilder()
+                .setId(CommandLines.SECOND_SERVER)
+                .setGrpcPort(SECOND_PORT)
+                .putDiskInfos("", disk)
+                .build());
     }
 }

@@ -24,7 +24,8 @@ public final class Gzip {
     private static final int FIRST_MAGIC = 0x1f;
     private static final int SECOND_MAGIC = 0x8b;
     /** Matches a q-value of 0, which means "not acceptable". SeaweedFS ignores it. */
-    private static final Pattern ZERO_QVALUE = Pattern.compile("gzip\\s*;\\s*q=0(\\.0*)?\\s*(,|$)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern ZERO_QVALUE =
+            Pattern.compile("gzip\\s*;\\s*q=0(\\.0*)?\\s*(,|$)", Pattern.CASE_INSENSITIVE);
 
     private Gzip() {}
 
@@ -34,14 +35,20 @@ public final class Gzip {
         if (accepted == null) return false;
         int gzip = accepted.indexOf("gzip");
         return gzip >= 0
-                && !(accepted.indexOf(';', gzip) > 0 && ZERO_QVALUE.matcher(accepted).region(gzip, accepted.length()).lookingAt());
+                && !(accepted.indexOf(';', gzip) > 0
+                        && ZERO_QVALUE
+                                .matcher(accepted)
+                                .region(gzip, accepted.length())
+                                .lookingAt());
     }
 
     /** Returns whether files of this type should be compressed. Matches against the full type, including parameters. */
     public static boolean isCompressibleType(String mime) {
         return mime.startsWith("text/")
                 || (mime.startsWith("application/") && (mime.endsWith("xml") || mime.endsWith("script")))
-                || mime.equals("audio/wave") || mime.equals("audio/wav") || mime.equals("audio/x-wav")
+                || mime.equals("audio/wave")
+                || mime.equals("audio/wav")
+                || mime.equals("audio/x-wav")
                 || mime.equals("audio/x-pn-wav");
     }
 

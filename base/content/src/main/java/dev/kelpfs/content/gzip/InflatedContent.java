@@ -44,7 +44,10 @@ public final class InflatedContent implements ContentSource {
             for (int got = plain.read(piece); got >= 0; got = plain.read(piece)) {
                 bytes += got;
                 if (bytes > Gzip.MAX_PLAIN_BYTES) {
-                    throw new HttpException(500, "the file inflates to more than " + Gzip.MAX_PLAIN_BYTES + " bytes; send Accept-Encoding: gzip to get the data as stored");
+                    throw new HttpException(
+                            500,
+                            "the file inflates to more than " + Gzip.MAX_PLAIN_BYTES
+                                    + " bytes; send Accept-Encoding: gzip to get the data as stored");
                 }
                 // Lets other virtual threads run.
                 Thread.yield();

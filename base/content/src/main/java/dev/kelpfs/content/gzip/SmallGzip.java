@@ -49,8 +49,13 @@ public final class SmallGzip {
         int bytes = 0;
         for (ByteBuffer part : data) bytes += part.remaining();
         // Output larger than the input would be discarded anyway.
-        ByteBuffer compressed = ByteBuffer.allocate(HEADER_BYTES + TRAILER_BYTES + bytes).order(ByteOrder.LITTLE_ENDIAN);
-        compressed.put((byte) (MAGIC >> Byte.SIZE)).put((byte) MAGIC).put(DEFLATED).position(HEADER_BYTES);
+        ByteBuffer compressed =
+                ByteBuffer.allocate(HEADER_BYTES + TRAILER_BYTES + bytes).order(ByteOrder.LITTLE_ENDIAN);
+        compressed
+                .put((byte) (MAGIC >> Byte.SIZE))
+                .put((byte) MAGIC)
+                .put(DEFLATED)
+                .position(HEADER_BYTES);
         CRC32 sum = new CRC32();
         Deflater pooled = DEFLATERS.poll();
         // Higher levels take up to three times as long and save only a few percent.
@@ -89,8 +94,11 @@ public final class SmallGzip {
     public static Optional<ByteBuf> inflate(ByteBuf compressed, ByteBufAllocator buffers) {
         int start = compressed.readerIndex();
         int bytes = compressed.readableBytes();
-        boolean isSupported = bytes >= HEADER_BYTES + TRAILER_BYTES && bytes <= MAX_BYTES && compressed.getUnsignedShort(start) == MAGIC
-                && compressed.getByte(start + 2) == DEFLATED && compressed.getByte(start + 3) == 0;
+        boolean isSupported = bytes >= HEADER_BYTES + TRAILER_BYTES
+                && bytes <= MAX_BYTES
+                && compressed.getUnsignedShort(start) == MAGIC
+                && compressed.getByte(start + 2) == DEFLATED
+                && compressed.getByte(start + 3) == 0;
         if (!isSupported) return Optional.empty();
         int plainBytes = compressed.getIntLE(start + bytes - Integer.BYTES);
         if (plainBytes < 0 || plainBytes > MAX_PLAIN_BYTES) return Optional.empty();
@@ -100,7 +108,8 @@ public final class SmallGzip {
         try {
             ByteBuffer target = plain.nioBuffer(0, plainBytes + 1);
             isComplete = inflate(compressed.nioBuffer(start + HEADER_BYTES, bytes - HEADER_BYTES), target)
-                    && target.position() == plainBytes && sum(target.flip()) == compressed.getIntLE(start + bytes - TRAILER_BYTES);
+                    && target.position() == plainBytes
+                    && sum(target.flip()) == compressed.getIntLE(start + bytes - TRAILER_BYTES);
             return isComplete ? Optional.of(plain.writerIndex(plainBytes)) : Optional.empty();
         } finally {
             if (!isComplete) plain.release();

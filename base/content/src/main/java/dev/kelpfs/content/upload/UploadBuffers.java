@@ -34,6 +34,7 @@ public final class UploadBuffers implements AutoCloseable {
     private long reservedBytes;
     /** Bytes reserved but not yet backed by a buffer. */
     private long unallocatedBytes;
+
     private long bytes;
     /** Total bytes read, including other form parts. */
     private long receivedBytes;
@@ -48,7 +49,12 @@ public final class UploadBuffers implements AutoCloseable {
      * @param maxWait how long to wait for memory
      */
     public UploadBuffers(
-            UploadMemory memory, InetAddress client, ByteBufAllocator buffers, long limitBytes, Duration maxWait, Ticker ticker) {
+            UploadMemory memory,
+            InetAddress client,
+            ByteBufAllocator buffers,
+            long limitBytes,
+            Duration maxWait,
+            Ticker ticker) {
         this.memory = memory;
         this.client = client;
         this.ticker = ticker;
@@ -104,13 +110,18 @@ public final class UploadBuffers implements AutoCloseable {
     }
 
     private BusyException tooSlow() {
-        return new BusyException("upload too slow while other uploads are waiting for memory: received " + receivedBytes + " of " + reservedBytes + " bytes in " + ticker.since(reservedSinceNanos).toSeconds() + " s; nothing was stored; retry, in smaller pieces if the connection is slow");
+        return new BusyException("upload too slow while other uploads are waiting for memory: received " + receivedBytes
+                + " of " + reservedBytes + " bytes in "
+                + ticker.since(reservedSinceNanos).toSeconds()
+                + " s; nothing was stored; retry, in smaller pieces if the connection is slow");
     }
 
     /** Returns the error for a file that exceeds the size limit. */
     public static HttpException overLimit(long limitBytes) {
-        return new HttpException(400, "file over the limited " + limitBytes + " bytes; split it, or raise"
-                + " -fileSizeLimitMB (-volume.fileSizeLimitMB of weed server)");
+        return new HttpException(
+                400,
+                "file over the limited " + limitBytes + " bytes; split it, or raise"
+                        + " -fileSizeLimitMB (-volume.fileSizeLimitMB of weed server)");
     }
 
     /** Discards the data; the memory stays reserved. */
@@ -123,7 +134,10 @@ public final class UploadBuffers implements AutoCloseable {
 
     /** Returns the data read so far. */
     List<ByteBuffer> data() {
-        return pieces.stream().filter(ByteBuf::isReadable).map(ByteBuf::nioBuffer).toList();
+        return pieces.stream()
+                .filter(ByteBuf::isReadable)
+                .map(ByteBuf::nioBuffer)
+                .toList();
     }
 
     @Override

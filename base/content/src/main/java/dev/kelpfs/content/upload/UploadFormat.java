@@ -38,7 +38,10 @@ public sealed interface UploadFormat {
         boolean post = HttpMethod.POST.equals(request.method());
         if (contentType == null || contentType.isEmpty()) {
             if (!post) return new Raw();
-            throw new HttpException(400, "POST requires a Content-Type: either multipart/form-data with a boundary, or the type of the" + " raw file in the body; PUT may omit it");
+            throw new HttpException(
+                    400,
+                    "POST requires a Content-Type: either multipart/form-data with a boundary, or the type of the"
+                            + " raw file in the body; PUT may omit it");
         }
         if (isBare(contentType)) return new Raw();
         if (Boundary.isForm(contentType) && (post || contentType.regionMatches(true, 0, FORM, 0, FORM.length()))) {
@@ -57,8 +60,12 @@ public sealed interface UploadFormat {
         int slash = -1;
         for (int i = 0; i < contentType.length(); i++) {
             char c = contentType.charAt(i);
-            boolean word = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')
-                    || c == '-' || c == '.' || c == '+';
+            boolean word = (c >= 'a' && c <= 'z')
+                    || (c >= 'A' && c <= 'Z')
+                    || (c >= '0' && c <= '9')
+                    || c == '-'
+                    || c == '.'
+                    || c == '+';
             if (c == '/' && slash < 0) slash = i;
             else if (!word) return false;
         }

@@ -34,11 +34,18 @@ public record UploadHead(String name, String mime, String encoding, String expec
         String disposition = request.header(HttpHeaderNames.CONTENT_DISPOSITION).orElse("");
         String given = disposition.contains("name=") ? nameIn(disposition) : "";
         String name = given.isEmpty() ? baseName(request.path()) : given;
-        String type = HeaderText.fromWire(request.header(HttpHeaderNames.CONTENT_TYPE).orElse(""));
+        String type =
+                HeaderText.fromWire(request.header(HttpHeaderNames.CONTENT_TYPE).orElse(""));
         if (type.equalsIgnoreCase(CLIENT_DEFAULT_TYPE)) type = "";
-        if (type.isEmpty() && rule == MediaTypeRule.GUESSED) type = TypesByExtension.ofName(name).orElse("");
-        String encoding = encoding(request.header(HttpHeaderNames.CONTENT_ENCODING).orElse(""));
-        return new UploadHead(name, type, encoding, request.header(HttpHeaderNames.CONTENT_MD5).orElse(""));
+        if (type.isEmpty() && rule == MediaTypeRule.GUESSED)
+            type = TypesByExtension.ofName(name).orElse("");
+        String encoding =
+                encoding(request.header(HttpHeaderNames.CONTENT_ENCODING).orElse(""));
+        return new UploadHead(
+                name,
+                type,
+                encoding,
+                request.header(HttpHeaderNames.CONTENT_MD5).orElse(""));
     }
 
     /** Returns the metadata of a file in a form. */
@@ -50,9 +57,14 @@ public record UploadHead(String name, String mime, String encoding, String expec
             case OF_MANIFEST -> "";
         };
         FileFormRules.requireNoMetadata(part);
-        String md5 = request.header(HttpHeaderNames.CONTENT_MD5).filter(text -> !text.isEmpty()).or(part::contentMd5).orElse("");
+        String md5 = request.header(HttpHeaderNames.CONTENT_MD5)
+                .filter(text -> !text.isEmpty())
+                .or(part::contentMd5)
+                .orElse("");
         // The form was parsed without decoding, so the request's encoding header also applies to the file.
-        String encoding = part.contentEncoding().or(() -> request.header(HttpHeaderNames.CONTENT_ENCODING)).orElse("");
+        String encoding = part.contentEncoding()
+                .or(() -> request.header(HttpHeaderNames.CONTENT_ENCODING))
+                .orElse("");
         return new UploadHead(name, mime, encoding(encoding), md5);
     }
 
@@ -85,9 +97,11 @@ public record UploadHead(String name, String mime, String encoding, String expec
         boolean typeless = type.isEmpty() || type.indexOf('=') >= 0;
         if (!typeless && !type.startsWith("attachment") && !type.startsWith("inline")) return "";
         try {
-            MediaType parsed = MediaType.parse(
-                    typeless ? "inline" + (type.isEmpty() ? "" : ";") + disposition : disposition);
-            return baseName(parsed.parameter("filename").or(() -> parsed.parameter("name")).orElse(""));
+            MediaType parsed =
+                    MediaType.parse(typeless ? "inline" + (type.isEmpty() ? "" : ";") + disposition : disposition);
+            return baseName(parsed.parameter("filename")
+                    .or(() -> parsed.parameter("name"))
+                    .orElse(""));
         } catch (MalformedMediaTypeException noDisposition) {
             return "";
         }

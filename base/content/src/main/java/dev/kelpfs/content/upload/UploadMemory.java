@@ -33,8 +33,10 @@ public final class UploadMemory {
     /** This field and the next two are guarded by {@code lock}. */
     @GuardedBy("lock")
     private final List<Waiter> waiters = new ArrayList<>();
+
     @GuardedBy("lock")
     private final Map<InetAddress, Long> heldByClient = new HashMap<>();
+
     @GuardedBy("lock")
     private long freeBytes;
 

@@ -50,7 +50,8 @@ public final class UploadParser {
                     name = headers.fileName();
                     file = next.get();
                 }
-                yield new UploadedFile(UploadHead.ofPart(request, file.headers(), name.orElse(""), rule), buffers(file.data()));
+                yield new UploadedFile(
+                        UploadHead.ofPart(request, file.headers(), name.orElse(""), rule), buffers(file.data()));
             }
         };
     }
@@ -71,7 +72,8 @@ public final class UploadParser {
             }
             case UploadFormat.Multipart(var boundary) -> {
                 PartHeaders file = readFile(request, boundary, buffers);
-                yield new UploadedFile(UploadHead.ofPart(request, file, file.fileName().orElse(""), rule), buffers.data());
+                yield new UploadedFile(
+                        UploadHead.ofPart(request, file, file.fileName().orElse(""), rule), buffers.data());
             }
         };
     }

@@ -25,9 +25,13 @@ public record UploadStream(UploadHead head, BodyReader data) {
             case UploadFormat.Raw _ -> new UploadStream(UploadHead.ofRaw(request, rule), request.body());
             case UploadFormat.Multipart(var boundary) -> {
                 MultipartReader parts = new MultipartReader(request.body(), boundary, UploadParser.LIMITS);
-                PartHeaders file = nextNamed(parts).orElseThrow(() -> new HttpException(
-                        400, "no form part has a file name; expected a part containing the file;" + " nothing was stored"));
-                yield new UploadStream(UploadHead.ofPart(request, file, file.fileName().orElse(""), rule), parts);
+                PartHeaders file = nextNamed(parts)
+                        .orElseThrow(() -> new HttpException(
+                                400,
+                                "no form part has a file name; expected a part containing the file;"
+                                        + " nothing was stored"));
+                yield new UploadStream(
+                        UploadHead.ofPart(request, file, file.fileName().orElse(""), rule), parts);
             }
         };
     }

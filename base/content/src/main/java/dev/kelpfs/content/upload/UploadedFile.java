@@ -26,7 +26,8 @@ public record UploadedFile(UploadHead head, List<ByteBuffer> data) {
     /** Opens a new stream of the data. */
     public InputStream stream() {
         if (data.size() == 1) return Gzip.stream(data.get(0));
-        return new SequenceInputStream(Collections.enumeration(data.stream().map(Gzip::stream).toList()));
+        return new SequenceInputStream(
+                Collections.enumeration(data.stream().map(Gzip::stream).toList()));
     }
 
     /** Returns the first {@code count} bytes, or fewer if the file is shorter. */

@@ -70,7 +70,11 @@ public final class UserMetadata {
     public static byte[] encodeAll(Map<String, String> metadata) {
         byte[] encoded = encode(metadata);
         if (encoded.length > 0 || metadata.isEmpty()) return encoded;
-        throw new HttpException(400, "the Seaweed- headers encode to " + MAX_BYTES + " bytes of JSON or more (<, > and & take six bytes each); nothing was stored;" + " send fewer or shorter headers");
+        throw new HttpException(
+                400,
+                "the Seaweed- headers encode to " + MAX_BYTES
+                        + " bytes of JSON or more (<, > and & take six bytes each); nothing was stored;"
+                        + " send fewer or shorter headers");
     }
 
     /** Returns the JSON to store, with sorted keys, or an empty array if there is no metadata or it is too long. */
@@ -90,7 +94,8 @@ public final class UserMetadata {
             if (parser.nextToken() != JsonToken.START_OBJECT) return Map.of();
             while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = parser.currentName();
-                if (parser.nextToken() == JsonToken.VALUE_STRING && !name.isEmpty()) metadata.put(name, parser.getString());
+                if (parser.nextToken() == JsonToken.VALUE_STRING && !name.isEmpty())
+                    metadata.put(name, parser.getString());
                 else parser.skipChildren();
             }
             return metadata;

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SmallGzipTest {
     private static byte[] text(int bytes) {
-        return "one line and another, 1234567890\n".repeat(bytes / 33 + 1).substring(0, bytes).getBytes(StandardCharsets.US_ASCII);
+        return "one line and another, 1234567890\n"
+                .repeat(bytes / 33 + 1)
+                .substring(0, bytes)
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     private static Optional<byte[]> inflated(byte[] packed) {
@@ -45,7 +48,8 @@ class SmallGzipTest {
             ByteBuffer packed = SmallGzip.compress(List.of(begin, rest)).orElseThrow();
             byte[] copy = new byte[packed.remaining()];
             packed.get(copy);
-            assertThat(new GZIPInputStream(new ByteArrayInputStream(copy)).readAllBytes()).isEqualTo(content);
+            assertThat(new GZIPInputStream(new ByteArrayInputStream(copy)).readAllBytes())
+                    .isEqualTo(content);
             assertThat(inflated(copy)).hasValue(content);
         }
         assertThat(begin.remaining()).isEqualTo(40);

@@ -73,9 +73,16 @@ class UploadMemoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1200, 0, 10, false", "1200, 0, 11, true", "1200, 10, 11, false", "1200, 599, 70, true", "1200, 600, 70, false"})
+    @CsvSource({
+        "1200, 0, 10, false",
+        "1200, 0, 11, true",
+        "1200, 10, 11, false",
+        "1200, 599, 70, true",
+        "1200, 600, 70, false"
+    })
     void enforcesMinimumRateAfterGracePeriod(long shared, long received, long seconds, boolean tooSlow) {
-        assertThat(UploadMemory.isTooSlow(shared, received, TimeUnit.SECONDS.toNanos(seconds))).isEqualTo(tooSlow);
+        assertThat(UploadMemory.isTooSlow(shared, received, TimeUnit.SECONDS.toNanos(seconds)))
+                .isEqualTo(tooSlow);
     }
 
     private Void acquireAndRecord(InetAddress client, String name, List<String> order) throws InterruptedException {

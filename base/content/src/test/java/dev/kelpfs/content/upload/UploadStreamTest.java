@@ -18,14 +18,25 @@ class UploadStreamTest {
 
     @Test
     void findsFileInStreamedBody() throws Exception {
-        try (ContentServer server = new ContentServer(Routes.builder().any("/up.txt", EventLoopHandler.blocking(UploadStreamTest::echo)))) {
-            assertThat(server.send("POST", "/up.txt", FORM, "Content-Type", "multipart/form-data; boundary=x").body())
+        try (ContentServer server =
+                new ContentServer(Routes.builder().any("/up.txt", EventLoopHandler.blocking(UploadStreamTest::echo)))) {
+            assertThat(server.send("POST", "/up.txt", FORM, "Content-Type", "multipart/form-data; boundary=x")
+                            .body())
                     .isEqualTo("a.css text/css; charset=utf-8 body {}");
             assertThat(server.send("PUT", "/up.txt", "raw").body()).isEqualTo("up.txt text/plain; charset=utf-8 raw");
-            assertThat(server.send("PUT", "/up.txt", "raw", "Content-Disposition", "attachment; filename=\"b\"", "Content-Type", "a/b")
-                    .body()).isEqualTo("b a/b raw");
+            assertThat(server.send(
+                                    "PUT",
+                                    "/up.txt",
+                                    "raw",
+                                    "Content-Disposition",
+                                    "attachment; filename=\"b\"",
+                                    "Content-Type",
+                                    "a/b")
+                            .body())
+                    .isEqualTo("b a/b raw");
             String nameless = FORM.replace("; filename=\"C:\\\\a.css\"", "");
-            assertThat(server.send("POST", "/up.txt", nameless, "Content-Type", "multipart/form-data; boundary=x").statusCode())
+            assertThat(server.send("POST", "/up.txt", nameless, "Content-Type", "multipart/form-data; boundary=x")
+                            .statusCode())
                     .isEqualTo(400);
         }
     }
@@ -34,7 +45,9 @@ class UploadStreamTest {
         UploadStream upload = UploadStream.open(request, UploadFormat.of(request), MediaTypeRule.GUESSED);
         ByteBuffer data = ByteBuffer.allocate(1000);
         while (upload.data().read(data) >= 0) assertThat(data.hasRemaining()).isTrue();
-        return Response.text(200, upload.head().name() + " " + upload.head().mime() + " "
-                + new String(data.array(), 0, data.position(), UTF_8));
+        return Response.text(
+                200,
+                upload.head().name() + " " + upload.head().mime() + " "
+                        + new String(data.array(), 0, data.position(), UTF_8));
     }
 }

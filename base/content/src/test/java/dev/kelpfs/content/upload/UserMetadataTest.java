@@ -16,6 +16,7 @@ class UserMetadataTest {
         assertThat(new String(stored, StandardCharsets.UTF_8)).isEqualTo("{\"A\":\"1\",\"B\":\"\\u003cx\\u003e\"}");
         assertThat(UserMetadata.decode(stored)).containsExactly(Map.entry("A", "1"), Map.entry("B", "<x>"));
         assertThat(UserMetadata.decode("{".getBytes(StandardCharsets.UTF_8))).isEmpty();
-        assertThat(UserMetadata.encode(Map.of("A", "x".repeat(UserMetadata.MAX_BYTES)))).isEmpty();
+        assertThat(UserMetadata.encode(Map.of("A", "x".repeat(UserMetadata.MAX_BYTES))))
+                .isEmpty();
     }
 }

@@ -38,7 +38,11 @@ public final class Configuration {
      *
      * @param files the files that were found, keyed by name without {@code .toml}
      */
-    Configuration(Map<String, Setting> byKey, Map<String, String> environment, List<String> warnings, Map<String, Path> files) {
+    Configuration(
+            Map<String, Setting> byKey,
+            Map<String, String> environment,
+            List<String> warnings,
+            Map<String, Path> files) {
         this.files = Map.copyOf(files);
         this.byKey = new TreeMap<>(byKey);
         this.environment = Map.copyOf(environment);
@@ -157,7 +161,8 @@ public final class Configuration {
     private Optional<Setting> find(String key) {
         String variable = variable(key);
         String value = environment.get(variable);
-        if (value != null && !value.isEmpty()) return Optional.of(new Setting(List.of(value), "the variable " + variable));
+        if (value != null && !value.isEmpty())
+            return Optional.of(new Setting(List.of(value), "the variable " + variable));
         return Optional.ofNullable(byKey.get(key.toLowerCase(Locale.ROOT)));
     }
 

@@ -33,7 +33,8 @@ public final class ConfigurationLoader {
      *
      * @param keys all keys allowed in files; any other key produces a warning
      */
-    public ConfigurationLoader(ConfigurationDirectory searchPath, TextFileReader files, Map<String, String> environment, KnownKeys keys) {
+    public ConfigurationLoader(
+            ConfigurationDirectory searchPath, TextFileReader files, Map<String, String> environment, KnownKeys keys) {
         this.keys = keys;
         this.searchPath = searchPath;
         this.files = files;
@@ -79,7 +80,8 @@ public final class ConfigurationLoader {
                 merge(found.get(), byKey, warnings);
                 files.put(name, found.get().file());
             } else if (before.file(name).isPresent()) {
-                throw new ConfigurationException(name + ".toml no longer exists in " + searchPath.directories() + "; restart the process to run without it");
+                throw new ConfigurationException(name + ".toml no longer exists in " + searchPath.directories()
+                        + "; restart the process to run without it");
             }
         }
         return new Configuration(byKey, environment, warnings, files);
@@ -115,14 +117,16 @@ public final class ConfigurationLoader {
     private void merge(Found found, Map<String, Setting> byKey, List<String> warnings) {
         for (Map.Entry<List<String>, Object> entry : found.content().entryPathSet(false)) {
             String written = String.join(".", entry.getKey());
-            String where = found.file() + " line " + found.content().inputPositionOf(entry.getKey()).line();
+            String where = found.file() + " line "
+                    + found.content().inputPositionOf(entry.getKey()).line();
             if (keys.find(written).isEmpty()) warnings.add(unknown(written, where));
             byKey.put(written.toLowerCase(Locale.ROOT), new Setting(values(entry.getValue()), where));
         }
     }
 
     private String unknown(String key, String where) {
-        String hint = keys.nearest(key).map(near -> "; did you mean " + near + "?").orElse("; it has no effect");
+        String hint =
+                keys.nearest(key).map(near -> "; did you mean " + near + "?").orElse("; it has no effect");
         return where + ": unknown key " + key + hint;
     }
 

@@ -111,6 +111,7 @@ public final class DurationText {
     }
 
     private static IllegalArgumentException bad(String text) {
-        return new IllegalArgumentException("invalid duration \"" + text + "\"; expected a value such as 300ms, 10s or 1h30m");
+        return new IllegalArgumentException(
+                "invalid duration \"" + text + "\"; expected a value such as 300ms, 10s or 1h30m");
     }
 }

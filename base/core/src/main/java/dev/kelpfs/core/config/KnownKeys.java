@@ -39,6 +39,10 @@ public final class KnownKeys {
     /** Returns the known key closest to a mistyped one, excluding wildcard patterns. */
     Optional<String> nearest(String key) {
         return SpellingSuggestion.of(
-                key, keys.stream().filter(known -> !known.isPattern()).map(KnownKey::pattern).collect(Collectors.toList()));
+                key,
+                keys.stream()
+                        .filter(known -> !known.isPattern())
+                        .map(KnownKey::pattern)
+                        .collect(Collectors.toList()));
     }
 }

@@ -45,7 +45,8 @@ public record ChunkManifest(String name, String mime, long sizeBytes, List<Chunk
 
     /** Creates the manifest for a new file, whose length is the sum of its chunk lengths. */
     public static ChunkManifest of(String name, String mime, List<Chunk> chunks) {
-        return new ChunkManifest(name, mime, chunks.stream().mapToLong(Chunk::bytes).sum(), chunks);
+        return new ChunkManifest(
+                name, mime, chunks.stream().mapToLong(Chunk::bytes).sum(), chunks);
     }
 
     /**
@@ -63,10 +64,17 @@ public record ChunkManifest(String name, String mime, long sizeBytes, List<Chunk
     public byte[] json() {
         List<String> items = chunks.stream()
                 .map(chunk -> new JsonObject()
-                        .put("fid", chunk.fileId).put("offset", chunk.offset).put("size", chunk.bytes).toString())
+                        .put("fid", chunk.fileId)
+                        .put("offset", chunk.offset)
+                        .put("size", chunk.bytes)
+                        .toString())
                 .toList();
         return new JsonObject()
-                .putIfAny("name", name).putIfAny("mime", mime).put("size", sizeBytes).raw("chunks", JsonText.array(items))
-                .toString().getBytes(StandardCharsets.UTF_8);
+                .putIfAny("name", name)
+                .putIfAny("mime", mime)
+                .put("size", sizeBytes)
+                .raw("chunks", JsonText.array(items))
+                .toString()
+                .getBytes(StandardCharsets.UTF_8);
     }
 }

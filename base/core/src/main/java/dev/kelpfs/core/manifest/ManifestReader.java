@@ -31,7 +31,9 @@ public final class ManifestReader {
     private static final int MAX_TEXT = 64 << 10;
 
     private static final JsonFactory JSON = JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(MAX_TEXT).build()).build();
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxStringLength(MAX_TEXT).build())
+            .build();
 
     private ManifestReader() {}
 
@@ -81,7 +83,8 @@ public final class ManifestReader {
     }
 
     private static ChunkManifest manifest(JsonParser parser, LongConsumer memory) throws IOException {
-        if (parser.nextToken() != JsonToken.START_OBJECT) throw new MalformedManifestException("the manifest is not a JSON object");
+        if (parser.nextToken() != JsonToken.START_OBJECT)
+            throw new MalformedManifestException("the manifest is not a JSON object");
         String name = "";
         String mime = "";
         long sizeBytes = 0;
@@ -109,7 +112,8 @@ public final class ManifestReader {
 
     private static List<Chunk> chunks(JsonParser parser, JsonToken value, LongConsumer memory) throws IOException {
         if (value == JsonToken.VALUE_NULL) return List.of();
-        if (value != JsonToken.START_ARRAY) throw new MalformedManifestException("manifest field chunks is not an array");
+        if (value != JsonToken.START_ARRAY)
+            throw new MalformedManifestException("manifest field chunks is not an array");
         List<Chunk> chunks = new ArrayList<>();
         while (parser.nextToken() == JsonToken.START_OBJECT) {
             if (chunks.size() == MAX_CHUNKS) throw new ManifestTooLargeException(MAX_CHUNKS + " chunks");
@@ -117,7 +121,8 @@ public final class ManifestReader {
             memory.accept(CHUNK_BYTES + chunk.fileId().length());
             chunks.add(chunk);
         }
-        if (parser.currentToken() != JsonToken.END_ARRAY) throw new MalformedManifestException("a manifest chunk is not a JSON object");
+        if (parser.currentToken() != JsonToken.END_ARRAY)
+            throw new MalformedManifestException("a manifest chunk is not a JSON object");
         return chunks;
     }
 
@@ -150,6 +155,7 @@ public final class ManifestReader {
             long number = parser.getLongValue();
             if (number >= 0) return number;
         }
-        throw new MalformedManifestException("manifest field " + parser.currentName() + " is not a valid length or offset");
+        throw new MalformedManifestException(
+                "manifest field " + parser.currentName() + " is not a valid length or offset");
     }
 }

@@ -25,14 +25,19 @@ record AllowedCommonNames(List<String> allowed, String suffix) {
     }
 
     static AllowedCommonNames of(String commaSeparated, String suffix) {
-        List<String> names = Arrays.stream(commaSeparated.split(",")).map(String::strip).filter(name -> !name.isEmpty()).toList();
+        List<String> names = Arrays.stream(commaSeparated.split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
         return new AllowedCommonNames(names, suffix.strip());
     }
 
     boolean admits(X509Certificate certificate) {
         if (allowed.isEmpty() && suffix.isEmpty()) return true;
         Optional<String> name = commonName(certificate);
-        return name.isPresent() && (allowed.contains(name.get()) || (!suffix.isEmpty() && name.get().endsWith(suffix)));
+        return name.isPresent()
+                && (allowed.contains(name.get())
+                        || (!suffix.isEmpty() && name.get().endsWith(suffix)));
     }
 
     static Optional<String> commonName(X509Certificate certificate) {

@@ -38,7 +38,8 @@ public record ClientTls(PeerHttpSettings http, Optional<Tls> grpc, ClusterKey ke
      * @throws ConfigurationException if they are unusable or do not match
      */
     public static ClientTls of(String authority, String certificate, String key) throws ConfigurationException {
-        Map<Path, String> texts = Map.of(Path.of("authority"), authority, Path.of("certificate"), certificate, Path.of("key"), key);
+        Map<Path, String> texts =
+                Map.of(Path.of("authority"), authority, Path.of("certificate"), certificate, Path.of("key"), key);
         Configuration settings = Configuration.of(Map.of(
                 Configuration.variable("grpc.ca"), "authority",
                 Configuration.variable("grpc.client.cert"), "certificate",

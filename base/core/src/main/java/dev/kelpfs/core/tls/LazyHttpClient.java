@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LazyHttpClient {
     private final HttpClient.Builder settings;
+
     @GuardedBy("this")
     private @Nullable HttpClient client;
 

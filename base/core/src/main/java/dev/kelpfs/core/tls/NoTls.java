@@ -28,7 +28,8 @@ final class NoTls extends SSLContextSpi {
     }
 
     @Override
-    protected void engineInit(KeyManager[] keys, TrustManager[] trusted, SecureRandom random) throws KeyManagementException {
+    protected void engineInit(KeyManager[] keys, TrustManager[] trusted, SecureRandom random)
+            throws KeyManagementException {
         throw tlsDisabled();
     }
 

@@ -38,7 +38,8 @@ public final class PeerHttpSettings {
         if (tls.isEmpty()) return client.sslContext(NoTls.context());
         SSLParameters parameters = new SSLParameters();
         parameters.setProtocols(tls.get().protocols().toArray(new String[0]));
-        if (!tls.get().cipherSuites().isEmpty()) parameters.setCipherSuites(tls.get().cipherSuites().toArray(new String[0]));
+        if (!tls.get().cipherSuites().isEmpty())
+            parameters.setCipherSuites(tls.get().cipherSuites().toArray(new String[0]));
         return client.sslContext(tls.get().context()).sslParameters(parameters);
     }
 }

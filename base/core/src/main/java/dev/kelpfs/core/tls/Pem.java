@@ -61,7 +61,8 @@ final class Pem {
             String label = blocks.group(1);
             if (!label.endsWith(KEY)) continue;
             if (label.startsWith("ENCRYPTED") || blocks.group(2).contains("Proc-Type:")) {
-                throw new GeneralSecurityException("the key is encrypted; store it without a password, readable only by the server");
+                throw new GeneralSecurityException(
+                        "the key is encrypted; store it without a password, readable only by the server");
             }
             byte[] encoded = bytes(blocks.group(2));
             byte[] pkcs8 = label.equals(KEY) ? encoded : pkcs8(encoded, publicKey);

@@ -68,8 +68,11 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
         if (clients.admits(chain[0])) return;
         String name = AllowedCommonNames.commonName(chain[0]).orElse("none");
         // The logger is created lazily, because client applications may have no logging configured.
-        LoggerFactory.getLogger(ReloadableAuthorities.class).warn(
-                "client rejected: common name {} is not allowed by allowed_commonNames or" + " allowed_wildcard_domain", name);
+        LoggerFactory.getLogger(ReloadableAuthorities.class)
+                .warn(
+                        "client rejected: common name {} is not allowed by allowed_commonNames or"
+                                + " allowed_wildcard_domain",
+                        name);
         throw new CertificateException("common name " + name + " is not allowed");
     }
 
@@ -79,29 +82,34 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String keyType, @Nullable Socket socket) throws CertificateException {
+    public void checkClientTrusted(X509Certificate[] chain, String keyType, @Nullable Socket socket)
+            throws CertificateException {
         checkClient(chain, keyType);
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String keyType, @Nullable SSLEngine engine) throws CertificateException {
+    public void checkClientTrusted(X509Certificate[] chain, String keyType, @Nullable SSLEngine engine)
+            throws CertificateException {
         checkClient(chain, keyType);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String keyType) throws CertificateException {
-        if (hosts == Hosts.CHECKED) throw new CertificateException("cannot verify the server certificate: the target host name is unknown");
+        if (hosts == Hosts.CHECKED)
+            throw new CertificateException("cannot verify the server certificate: the target host name is unknown");
         authorities.checkServerTrusted(chain, keyType);
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String keyType, @Nullable Socket socket) throws CertificateException {
+    public void checkServerTrusted(X509Certificate[] chain, String keyType, @Nullable Socket socket)
+            throws CertificateException {
         if (hosts == Hosts.CHECKED) authorities.checkServerTrusted(chain, keyType, socket);
         else authorities.checkServerTrusted(chain, keyType);
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String keyType, @Nullable SSLEngine engine) throws CertificateException {
+    public void checkServerTrusted(X509Certificate[] chain, String keyType, @Nullable SSLEngine engine)
+            throws CertificateException {
         if (hosts == Hosts.CHECKED) authorities.checkServerTrusted(chain, keyType, engine);
         else authorities.checkServerTrusted(chain, keyType);
     }

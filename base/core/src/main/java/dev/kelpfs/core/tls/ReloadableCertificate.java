@@ -19,7 +19,10 @@ final class ReloadableCertificate extends X509ExtendedKeyManager {
      *
      * @param number generation counter, used in the alias returned to handshakes
      */
-    private record State(long number, CertificateAndKey identity, @Nullable CertificateAndKey previous) {}
+    private record State(
+            long number,
+            CertificateAndKey identity,
+            @Nullable CertificateAndKey previous) {}
 
     private volatile State state;
 

@@ -12,5 +12,6 @@ import java.util.Optional;
  */
 public record ServerTls(Optional<Tls> http, PeerHttpSettings outgoing, Optional<Tls> grpc, Optional<Tls> outgoingGrpc) {
     /** Plaintext everywhere. */
-    public static final ServerTls NONE = new ServerTls(Optional.empty(), PeerHttpSettings.PLAIN, Optional.empty(), Optional.empty());
+    public static final ServerTls NONE =
+            new ServerTls(Optional.empty(), PeerHttpSettings.PLAIN, Optional.empty(), Optional.empty());
 }

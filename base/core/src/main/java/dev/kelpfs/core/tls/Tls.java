@@ -30,7 +30,8 @@ public final class Tls {
      * @param authorities the CA file; if empty, the JVM's default trust store is used, provided the peer is verified at
      *     all
      */
-    record Origin(Optional<ConfiguredFile> certificate, Optional<ConfiguredFile> key, Optional<ConfiguredFile> authorities) {}
+    record Origin(
+            Optional<ConfiguredFile> certificate, Optional<ConfiguredFile> key, Optional<ConfiguredFile> authorities) {}
 
     private final Origin origin;
     private final TextFileReader files;
@@ -39,7 +40,10 @@ public final class Tls {
     private final Optional<X509ExtendedTrustManager> trust;
 
     private Tls(
-            Origin origin, TextFileReader files, TlsProtocols versions, Optional<ReloadableCertificate> identity,
+            Origin origin,
+            TextFileReader files,
+            TlsProtocols versions,
+            Optional<ReloadableCertificate> identity,
             Optional<X509ExtendedTrustManager> trust) {
         this.origin = origin;
         this.files = files;
@@ -51,20 +55,29 @@ public final class Tls {
     /** Creates server settings. If CAs are configured, clients must present a certificate issued by one of them. */
     static Tls server(Origin origin, TextFileReader files, TlsProtocols versions, AllowedCommonNames clients)
             throws ConfigurationException {
-        Optional<X509ExtendedTrustManager> trust = origin.authorities.isEmpty() ? Optional.empty()
-                : Optional.of(new ReloadableAuthorities(authorities(origin, files), ReloadableAuthorities.Hosts.NOT_CHECKED, clients));
+        Optional<X509ExtendedTrustManager> trust = origin.authorities.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ReloadableAuthorities(
+                        authorities(origin, files), ReloadableAuthorities.Hosts.NOT_CHECKED, clients));
         return new Tls(origin, files, versions, identity(origin, files).map(ReloadableCertificate::new), trust);
     }
 
-    static Tls client(Origin origin, TextFileReader files, TlsProtocols versions,
-            ReloadableAuthorities.Hosts hosts) throws ConfigurationException {
-        ReloadableAuthorities trust = new ReloadableAuthorities(authorities(origin, files), hosts, AllowedCommonNames.ALL);
-        return new Tls(origin, files, versions, identity(origin, files).map(ReloadableCertificate::new), Optional.of(trust));
+    static Tls client(Origin origin, TextFileReader files, TlsProtocols versions, ReloadableAuthorities.Hosts hosts)
+            throws ConfigurationException {
+        ReloadableAuthorities trust =
+                new ReloadableAuthorities(authorities(origin, files), hosts, AllowedCommonNames.ALL);
+        return new Tls(
+                origin, files, versions, identity(origin, files).map(ReloadableCertificate::new), Optional.of(trust));
     }
 
-    static Tls clientThatTrustsAll(Origin origin, TextFileReader files, TlsProtocols versions) throws ConfigurationException {
+    static Tls clientThatTrustsAll(Origin origin, TextFileReader files, TlsProtocols versions)
+            throws ConfigurationException {
         return new Tls(
-                origin, files, versions, identity(origin, files).map(ReloadableCertificate::new), Optional.of(new TrustAllCertificates()));
+                origin,
+                files,
+                versions,
+                identity(origin, files).map(ReloadableCertificate::new),
+                Optional.of(new TrustAllCertificates()));
     }
 
     /** Returns the key manager, or empty for a client without a certificate. */
@@ -93,7 +106,8 @@ public final class Tls {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
                     identity.map(known -> new KeyManager[] {known}).orElse(new KeyManager[0]),
-                    trust.map(known -> new TrustManager[] {known}).orElse(new TrustManager[0]), null);
+                    trust.map(known -> new TrustManager[] {known}).orElse(new TrustManager[0]),
+                    null);
             context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
             return context;
         } catch (GeneralSecurityException missing) {
@@ -114,7 +128,8 @@ public final class Tls {
         identity.ifPresent(current -> fresh.ifPresent(current::replaceBy));
     }
 
-    private static Optional<CertificateAndKey> identity(Origin origin, TextFileReader files) throws ConfigurationException {
+    private static Optional<CertificateAndKey> identity(Origin origin, TextFileReader files)
+            throws ConfigurationException {
         if (origin.certificate.isEmpty() || origin.key.isEmpty()) return Optional.empty();
         ConfiguredFile certificate = origin.certificate.get();
         ConfiguredFile key = origin.key.get();
@@ -123,16 +138,20 @@ public final class Tls {
         boolean matches;
         CertificateAndKey identity;
         try {
-            identity = new CertificateAndKey(chain, Pem.privateKey(text, chain.get(0).getPublicKey()));
+            identity = new CertificateAndKey(
+                    chain, Pem.privateKey(text, chain.get(0).getPublicKey()));
             matches = identity.matches();
         } catch (GeneralSecurityException unusable) {
             throw key.invalid("contains no usable key for " + certificate + ": " + unusable.getMessage(), unusable);
         }
-        if (!matches) throw key.invalid("does not match " + certificate + "; the key and certificate must be generated as a pair", null);
+        if (!matches)
+            throw key.invalid(
+                    "does not match " + certificate + "; the key and certificate must be generated as a pair", null);
         return Optional.of(identity);
     }
 
-    private static X509ExtendedTrustManager authorities(Origin origin, TextFileReader files) throws ConfigurationException {
+    private static X509ExtendedTrustManager authorities(Origin origin, TextFileReader files)
+            throws ConfigurationException {
         List<X509Certificate> certificates =
                 origin.authorities.isPresent() ? certificates(origin.authorities.get(), files) : List.of();
         try {
@@ -142,7 +161,8 @@ public final class Tls {
         }
     }
 
-    private static List<X509Certificate> certificates(ConfiguredFile file, TextFileReader files) throws ConfigurationException {
+    private static List<X509Certificate> certificates(ConfiguredFile file, TextFileReader files)
+            throws ConfigurationException {
         try {
             return Pem.certificates(file.text(files));
         } catch (GeneralSecurityException unusable) {

@@ -35,17 +35,22 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
         int min = version(configuration, "tls.min_version", OLDEST);
         int max = version(configuration, "tls.max_version", NEWEST);
         if (max < OLDEST) {
-            throw new ConfigurationException("tls.max_version is " + VERSIONS.get(max) + " (set by " + configuration.origin("tls.max_version") + "), but this server requires at least " + VERSIONS.get(OLDEST));
+            throw new ConfigurationException(
+                    "tls.max_version is " + VERSIONS.get(max) + " (set by " + configuration.origin("tls.max_version")
+                            + "), but this server requires at least " + VERSIONS.get(OLDEST));
         }
         if (min > max) {
-            throw new ConfigurationException("tls.min_version " + VERSIONS.get(min) + " is higher than tls.max_version " + VERSIONS.get(max) + ", which leaves no usable version");
+            throw new ConfigurationException("tls.min_version " + VERSIONS.get(min) + " is higher than tls.max_version "
+                    + VERSIONS.get(max) + ", which leaves no usable version");
         }
         List<String> protocols = new ArrayList<>();
-        for (int i = Math.max(min, OLDEST); i <= max; i++) protocols.add(VERSIONS.get(i).replace("TLS ", "TLSv"));
+        for (int i = Math.max(min, OLDEST); i <= max; i++)
+            protocols.add(VERSIONS.get(i).replace("TLS ", "TLSv"));
         return new TlsProtocols(protocols, cipherSuites(configuration, max == NEWEST));
     }
 
-    private static int version(Configuration configuration, String key, int defaultValue) throws ConfigurationException {
+    private static int version(Configuration configuration, String key, int defaultValue)
+            throws ConfigurationException {
         String text = configuration.text(key, "").strip();
         if (text.isEmpty()) return defaultValue;
         int version = VERSIONS.indexOf(text);
@@ -54,13 +59,19 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
                 key + " must be one of " + VERSIONS + ", got \"" + text + "\" from " + configuration.origin(key));
     }
 
-    private static List<String> cipherSuites(Configuration configuration, boolean newest) throws ConfigurationException {
-        List<String> configured = configuration.texts("tls.cipher_suites").stream().map(String::strip).filter(s -> !s.isEmpty()).toList();
+    private static List<String> cipherSuites(Configuration configuration, boolean newest)
+            throws ConfigurationException {
+        List<String> configured = configuration.texts("tls.cipher_suites").stream()
+                .map(String::strip)
+                .filter(s -> !s.isEmpty())
+                .toList();
         if (configured.isEmpty()) return List.of();
         Set<String> supportedSuites = new LinkedHashSet<>(Arrays.asList(supported()));
         for (String suite : configured) {
             if (supportedSuites.contains(suite)) continue;
-            throw new ConfigurationException("tls.cipher_suites (set by " + configuration.origin("tls.cipher_suites") + ") contains " + suite + ", which this Java runtime does not support; expected names such as" + " TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256");
+            throw new ConfigurationException("tls.cipher_suites (set by " + configuration.origin("tls.cipher_suites")
+                    + ") contains " + suite + ", which this Java runtime does not support; expected names such as"
+                    + " TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256");
         }
         Set<String> suites = new LinkedHashSet<>(configured);
         // As in SeaweedFS, the list only applies to older versions and does not disable the TLS 1.3 suites.

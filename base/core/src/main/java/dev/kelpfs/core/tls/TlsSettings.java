@@ -29,11 +29,13 @@ public final class TlsSettings {
                     // The console, which uses the tools' client certificate for outgoing calls.
                     KnownKey.read("https.admin", "cert", "key", "ca"),
                     KnownKey.read("tls", "min_version", "max_version", "cipher_suites"))
-            .flatMap(List::stream).collect(Collectors.toUnmodifiableList());
+            .flatMap(List::stream)
+            .collect(Collectors.toUnmodifiableList());
 
     private final Configuration configuration;
     private final TextFileReader files;
     private final TlsProtocols versions;
+
     @GuardedBy("this")
     private final List<Tls> created = new ArrayList<>();
 
@@ -55,9 +57,11 @@ public final class TlsSettings {
      */
     public static List<KnownKey> keysOf(String component) {
         return Stream.of(
-                        KnownKey.read("grpc." + component, "cert", "key", "client_cert", "client_key", "allowed_commonNames"),
+                        KnownKey.read(
+                                "grpc." + component, "cert", "key", "client_cert", "client_key", "allowed_commonNames"),
                         KnownKey.read("https." + component, "cert", "key", "ca"))
-                .flatMap(List::stream).collect(Collectors.toUnmodifiableList());
+                .flatMap(List::stream)
+                .collect(Collectors.toUnmodifiableList());
     }
 
     /**
@@ -102,13 +106,14 @@ public final class TlsSettings {
     /** Returns the settings for HTTP requests to servers, from {@code https.client}. */
     public PeerHttpSettings outgoingHttp() throws ConfigurationException {
         if (!configuration.flag("https.client.enabled", false)) return PeerHttpSettings.PLAIN;
-        Tls.Origin origin = new Tls.Origin(
-                file("https.client.cert"), file("https.client.key"), file("https.client.ca"));
+        Tls.Origin origin =
+                new Tls.Origin(file("https.client.cert"), file("https.client.key"), file("https.client.ca"));
         requireBoth(origin, "https.client.cert", "https.client.key");
         boolean trustsAll = configuration.flag("https.client.insecure_skip_verify", false);
-        return PeerHttpSettings.over(track(trustsAll
-                ? Tls.clientThatTrustsAll(origin, files, versions)
-                : Tls.client(origin, files, versions, ReloadableAuthorities.Hosts.CHECKED)));
+        return PeerHttpSettings.over(track(
+                trustsAll
+                        ? Tls.clientThatTrustsAll(origin, files, versions)
+                        : Tls.client(origin, files, versions, ReloadableAuthorities.Hosts.CHECKED)));
     }
 
     /**
@@ -158,9 +163,12 @@ public final class TlsSettings {
         String section = "https." + component;
         Tls.Origin origin = new Tls.Origin(file(section + ".cert"), file(section + ".key"), file(section + ".ca"));
         requireBoth(origin, section + ".cert", section + ".key");
-        if (origin.certificate().isPresent()) return Optional.of(track(Tls.server(origin, files, versions, AllowedCommonNames.ALL)));
+        if (origin.certificate().isPresent())
+            return Optional.of(track(Tls.server(origin, files, versions, AllowedCommonNames.ALL)));
         if (origin.authorities().isEmpty()) return Optional.empty();
-        throw new ConfigurationException(section + ".ca is set by " + configuration.origin(section + ".ca") + ", but " + section + ".cert and .key are not, so client certificates cannot be requested;" + " set them, or remove the ca setting");
+        throw new ConfigurationException(section + ".ca is set by " + configuration.origin(section + ".ca") + ", but "
+                + section + ".cert and .key are not, so client certificates cannot be requested;"
+                + " set them, or remove the ca setting");
     }
 
     private Optional<Tls> grpc(String component) throws ConfigurationException {
@@ -170,14 +178,17 @@ public final class TlsSettings {
         String names = configuration.text(section + ".allowed_commonNames", "");
         if (origin.certificate().isPresent()) {
             requireAuthority(origin);
-            AllowedCommonNames clients = AllowedCommonNames.of(names, configuration.text("grpc.allowed_wildcard_domain", ""));
+            AllowedCommonNames clients =
+                    AllowedCommonNames.of(names, configuration.text("grpc.allowed_wildcard_domain", ""));
             return Optional.of(track(Tls.server(origin, files, versions, clients)));
         }
         if (names.isBlank()) {
             requireNoAuthority(section);
             return Optional.empty();
         }
-        throw new ConfigurationException(section + ".allowed_commonNames is set by " + configuration.origin(section + ".allowed_commonNames") + ", but " + section + ".cert and .key are not, so clients present no common name; set them, or remove allowed_commonNames");
+        throw new ConfigurationException(section + ".allowed_commonNames is set by "
+                + configuration.origin(section + ".allowed_commonNames") + ", but " + section
+                + ".cert and .key are not, so clients present no common name; set them, or remove allowed_commonNames");
     }
 
     private Tls.Origin origin(String certificate, String key) {
@@ -192,12 +203,15 @@ public final class TlsSettings {
         if (origin.certificate().isPresent() == origin.key().isPresent()) return;
         String configuredKey = origin.certificate().isPresent() ? certificate : key;
         String missing = origin.certificate().isPresent() ? key : certificate;
-        throw new ConfigurationException(configuredKey + " is set by " + configuration.origin(configuredKey) + ", but " + missing + " is not; set both, or neither for plaintext");
+        throw new ConfigurationException(configuredKey + " is set by " + configuration.origin(configuredKey) + ", but "
+                + missing + " is not; set both, or neither for plaintext");
     }
 
     private static void requireAuthority(Tls.Origin origin) throws ConfigurationException {
         if (origin.authorities().isPresent()) return;
-        throw new ConfigurationException(origin.certificate().map(ConfiguredFile::toString).orElse("a certificate") + " also requires grpc.ca, the CA certificate that servers and clients use to authenticate each other");
+        throw new ConfigurationException(
+                origin.certificate().map(ConfiguredFile::toString).orElse("a certificate")
+                        + " also requires grpc.ca, the CA certificate that servers and clients use to authenticate each other");
     }
 
     /**
@@ -206,7 +220,9 @@ public final class TlsSettings {
      */
     private void requireNoAuthority(String section) throws ConfigurationException {
         if (file("grpc.ca").isEmpty()) return;
-        throw new ConfigurationException("grpc.ca is set by " + configuration.origin("grpc.ca") + ", but " + section + ".cert and " + section + ".key are not, so this process would use plaintext gRPC; set them, or remove grpc.ca");
+        throw new ConfigurationException(
+                "grpc.ca is set by " + configuration.origin("grpc.ca") + ", but " + section + ".cert and " + section
+                        + ".key are not, so this process would use plaintext gRPC; set them, or remove grpc.ca");
     }
 
     private synchronized Tls track(Tls tls) {

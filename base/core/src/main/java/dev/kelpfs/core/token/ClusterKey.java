@@ -19,11 +19,13 @@ public final class ClusterKey {
     private static final String AUDIENCE = "grpc";
     /** Token lifetime, far larger than any expected clock skew. */
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
+
     private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(5);
     private static final Duration OLD_KEY_SIGN_PERIOD = Duration.ofMinutes(5);
     private static final Duration OLD_KEY_ACCEPT_PERIOD = Duration.ofMinutes(10);
     /** How long a successful token verification is cached. */
     private static final Duration CACHE_TTL = Duration.ofMinutes(1);
+
     private static final int MAX_CACHED = 1000;
 
     /**
@@ -64,7 +66,10 @@ public final class ClusterKey {
      * the empty string.
      */
     public static String textOf(String volumeWrites, String filerWrites, String volumeReads, String filerReads) {
-        return Stream.of(volumeWrites, filerWrites, volumeReads, filerReads).filter(key -> !key.isEmpty()).findFirst().orElse("");
+        return Stream.of(volumeWrites, filerWrites, volumeReads, filerReads)
+                .filter(key -> !key.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** Rotates to a new key; the empty string removes the key. */
@@ -117,6 +122,8 @@ public final class ClusterKey {
     }
 
     private static boolean isGrpcToken(TokenKey key, String token) {
-        return key.claims(token).filter(claims -> claims.text("aud").equals(AUDIENCE)).isPresent();
+        return key.claims(token)
+                .filter(claims -> claims.text("aud").equals(AUDIENCE))
+                .isPresent();
     }
 }

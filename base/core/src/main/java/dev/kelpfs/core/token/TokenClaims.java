@@ -32,7 +32,8 @@ public final class TokenClaims {
      */
     static TokenClaims parse(byte[] json) {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) throw new IllegalArgumentException("token segment is not a JSON object");
+            if (parser.nextToken() != JsonToken.START_OBJECT)
+                throw new IllegalArgumentException("token segment is not a JSON object");
             Map<String, Object> values = new HashMap<>();
             while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = parser.currentName();
@@ -40,7 +41,8 @@ public final class TokenClaims {
                 if (token == JsonToken.VALUE_NULL) values.remove(name);
                 else values.put(name, value(parser, token));
             }
-            if (parser.nextToken() != null) throw new IllegalArgumentException("trailing data after the JSON object in a token");
+            if (parser.nextToken() != null)
+                throw new IllegalArgumentException("trailing data after the JSON object in a token");
             return new TokenClaims(values);
         } catch (JacksonException malformed) {
             throw new IllegalArgumentException("malformed JSON in a token", malformed);

@@ -99,7 +99,11 @@ public final class TokenKey {
         int underscore = fileId.lastIndexOf('_');
         String first = underscore < 0 ? fileId : fileId.substring(0, underscore);
         try {
-            return sign(first, FileId.parse(fileId).key().bits() - FileId.parse(first).key().bits() + 1);
+            return sign(
+                    first,
+                    FileId.parse(fileId).key().bits()
+                            - FileId.parse(first).key().bits()
+                            + 1);
         } catch (IllegalArgumentException noFileId) {
             return "";
         }
@@ -123,7 +127,9 @@ public final class TokenKey {
     private String signClaims(String claims, Duration lifetime) {
         byte[] key = secret.key;
         if (key.length == 0) return "";
-        String expiry = lifetime.isZero() ? "" : ",\"exp\":" + clock.instant().plus(lifetime).getEpochSecond();
+        String expiry = lifetime.isZero()
+                ? ""
+                : ",\"exp\":" + clock.instant().plus(lifetime).getEpochSecond();
         String signed = HEADER + "." + encode("{" + claims + expiry + "}");
         return signed + "." + BASE64.encodeToString(mac(SIGNING_ALGORITHM, key, signed));
     }
@@ -142,8 +148,11 @@ public final class TokenKey {
      * @param delta the id's {@code _delta} suffix, or 0 if none. A token without a count accepts any delta
      */
     public boolean admits(String token, String fileId, long delta) {
-        return !isSet() || claims(token)
-                .filter(claims -> claims.text("fid").equals(fileId) && delta < claims.number("count", Double.MAX_VALUE)).isPresent();
+        return !isSet()
+                || claims(token)
+                        .filter(claims ->
+                                claims.text("fid").equals(fileId) && delta < claims.number("count", Double.MAX_VALUE))
+                        .isPresent();
     }
 
     /**
@@ -157,7 +166,8 @@ public final class TokenKey {
         int second = token.indexOf('.', first + 1);
         if (first <= 0 || second < 0 || token.indexOf('.', second + 1) >= 0) return Optional.empty();
         try {
-            String mac = MAC_BY_ALGORITHM.get(TokenClaims.parse(decode(token.substring(0, first))).text("alg"));
+            String mac = MAC_BY_ALGORITHM.get(
+                    TokenClaims.parse(decode(token.substring(0, first))).text("alg"));
             if (mac == null) return Optional.empty();
             byte[] expected = mac(mac, key, token.substring(0, second));
             if (!MessageDigest.isEqual(expected, decode(token.substring(second + 1)))) return Optional.empty();

@@ -19,6 +19,7 @@ public final class VolumeMap<T> {
 
     /** Parallel arrays of ids and values. A slot with a null value is free. */
     private int[] ids = new int[MIN_CAPACITY];
+
     private @Nullable Object[] values = new Object[MIN_CAPACITY];
     private int size;
 

@@ -14,9 +14,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TextFormsTest {
     @ParameterizedTest
     @CsvSource({
-        "0, PT0S, 0s", "0s, PT0S, 0s", "1h30m, PT1H30M, 1h30m0s", "1.5s, PT1.5S, 1.5s", "300ms, PT0.3S, 300ms",
-        "60s, PT1M, 1m0s", "24h, PT24H, 24h0m0s", "5us, PT0.000005S, 5\u00b5s", "5\u00b5s, PT0.000005S, 5\u00b5s",
-        "7ns, PT0.000000007S, 7ns", "-2m, PT-2M, -2m0s", "+.5h, PT30M, 30m0s", "90m, PT1H30M, 1h30m0s"
+        "0, PT0S, 0s",
+        "0s, PT0S, 0s",
+        "1h30m, PT1H30M, 1h30m0s",
+        "1.5s, PT1.5S, 1.5s",
+        "300ms, PT0.3S, 300ms",
+        "60s, PT1M, 1m0s",
+        "24h, PT24H, 24h0m0s",
+        "5us, PT0.000005S, 5\u00b5s",
+        "5\u00b5s, PT0.000005S, 5\u00b5s",
+        "7ns, PT0.000000007S, 7ns",
+        "-2m, PT-2M, -2m0s",
+        "+.5h, PT30M, 30m0s",
+        "90m, PT1H30M, 1h30m0s"
     })
     void parsesAndFormatsDurations(String text, Duration duration, String printed) {
         assertThat(DurationText.parse(text)).isEqualTo(duration);
@@ -34,7 +44,8 @@ class TextFormsTest {
         Path home = Path.of(System.getProperty("user.home"));
         assertThat(LocalPath.of("~/a/key.json")).isEqualTo(home.resolve("a/key.json"));
         assertThat(LocalPath.of("~")).isEqualTo(home);
-        for (String other : List.of("", "/a/~/b", "a~", "~a")) assertThat(LocalPath.of(other)).hasToString(other);
+        for (String other : List.of("", "/a/~/b", "a~", "~a"))
+            assertThat(LocalPath.of(other)).hasToString(other);
     }
 
     @Test

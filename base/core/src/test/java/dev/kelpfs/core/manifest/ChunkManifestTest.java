@@ -19,16 +19,18 @@ class ChunkManifestTest {
     }
 
     private static ChunkManifest read(InputStream json) throws IOException {
-        return ManifestReader.read(json, bytes -> { });
+        return ManifestReader.read(json, bytes -> {});
     }
 
     @Test
     void roundTrips() throws Exception {
         FileId id = FileId.parse("3,01637037d6");
-        ChunkManifest manifest = ChunkManifest.of("a\"b\\\n.bin", "x/y", List.of(Chunk.of(id, 0, 8), Chunk.of(id, 8, 4)));
-        assertThat(new String(manifest.json(), StandardCharsets.UTF_8)).isEqualTo(
-                "{\"name\":\"a\\\"b\\\\\\n.bin\",\"mime\":\"x/y\",\"size\":12,\"chunks\":["
-                        + "{\"fid\":\"3,01637037d6\",\"offset\":0,\"size\":8},{\"fid\":\"3,01637037d6\",\"offset\":8,\"size\":4}]}");
+        ChunkManifest manifest =
+                ChunkManifest.of("a\"b\\\n.bin", "x/y", List.of(Chunk.of(id, 0, 8), Chunk.of(id, 8, 4)));
+        assertThat(new String(manifest.json(), StandardCharsets.UTF_8))
+                .isEqualTo(
+                        "{\"name\":\"a\\\"b\\\\\\n.bin\",\"mime\":\"x/y\",\"size\":12,\"chunks\":["
+                                + "{\"fid\":\"3,01637037d6\",\"offset\":0,\"size\":8},{\"fid\":\"3,01637037d6\",\"offset\":8,\"size\":4}]}");
         assertThat(read(new ByteArrayInputStream(manifest.json()))).isEqualTo(manifest);
         assertThat(manifest.chunks().get(1).id()).contains(id);
     }
@@ -37,7 +39,8 @@ class ChunkManifestTest {
     void ignoresFieldCaseAndSortsChunks() throws Exception {
         ChunkManifest manifest = read(bytes(
                 "{\"Extra\":[{}],\"Name\":null,\"CHUNKS\":[{\"Fid\":\"x\",\"offset\":5,\"size\":2},{\"size\":5}]}"));
-        assertThat(manifest).isEqualTo(new ChunkManifest("", "", 0, List.of(new Chunk("", 0, 5), new Chunk("x", 5, 2))));
+        assertThat(manifest)
+                .isEqualTo(new ChunkManifest("", "", 0, List.of(new Chunk("", 0, 5), new Chunk("x", 5, 2))));
         assertThat(manifest.bytes()).isEqualTo(7);
         assertThat(manifest.chunks().get(1).id()).isEmpty();
     }
@@ -52,7 +55,9 @@ class ChunkManifestTest {
                 return super.read(target, offset, length);
             }
         };
-        assertThatThrownBy(() -> read(failing)).isExactlyInstanceOf(IOException.class).hasMessage("the disk failed");
+        assertThatThrownBy(() -> read(failing))
+                .isExactlyInstanceOf(IOException.class)
+                .hasMessage("the disk failed");
     }
 
     @Test
@@ -64,8 +69,10 @@ class ChunkManifestTest {
             }
         };
         assertThatThrownBy(() -> read(endless))
-                .isInstanceOf(ManifestTooLargeException.class).hasMessageContaining("more than 16777216 bytes");
+                .isInstanceOf(ManifestTooLargeException.class)
+                .hasMessageContaining("more than 16777216 bytes");
         String name = "x".repeat(100_000);
-        assertThatThrownBy(() -> read(bytes("{\"name\":\"" + name + "\"}"))).isInstanceOf(MalformedManifestException.class);
+        assertThatThrownBy(() -> read(bytes("{\"name\":\"" + name + "\"}")))
+                .isInstanceOf(MalformedManifestException.class);
     }
 }

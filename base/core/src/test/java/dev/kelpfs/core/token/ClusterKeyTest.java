@@ -34,7 +34,9 @@ class ClusterKeyTest {
         String token = key("secret").token();
         assertThat(server.admits(token)).isTrue();
         now = now.plus(Duration.ofMinutes(11));
-        assertThat(server.admits(token)).as("even though it was accepted before").isFalse();
+        assertThat(server.admits(token))
+                .as("even though it was accepted before")
+                .isFalse();
     }
 
     /** Both are signed with the same key, but permission to write one file must not grant cluster administration. */

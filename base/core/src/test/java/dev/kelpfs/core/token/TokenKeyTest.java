@@ -52,7 +52,8 @@ class TokenKeyTest {
         assertThat(key.admits(key.signVerbatim(FID), FID, 1)).isFalse();
         assertThat(key.admits(key.signVerbatim(FID + "_2.jpg"), FID, 2)).isTrue();
         assertThat(key.admits(key.signVerbatim(FID + "_2"), FID, 3)).isFalse();
-        assertThat(key.signVerbatim("3,nonsense") + key.signVerbatim("") + key.signVerbatim(FID + "\"_1")).isEmpty();
+        assertThat(key.signVerbatim("3,nonsense") + key.signVerbatim("") + key.signVerbatim(FID + "\"_1"))
+                .isEmpty();
     }
 
     @Test
@@ -67,7 +68,10 @@ class TokenKeyTest {
     @ParameterizedTest
     @CsvSource({"HS256, HmacSHA256", "HS384, HmacSHA384", "HS512, HmacSHA512"})
     void acceptsExternallySignedTokens(String algorithm, String mac) throws Exception {
-        String token = token(algorithm, mac, "secret",
+        String token = token(
+                algorithm,
+                mac,
+                "secret",
                 "{\"exp\":1700000001,\"more\":{\"fid\":\"x\"},\"fid\":\"" + FID
                         + "\",\"allowed_methods\":[\"GET\",7,[\"x\"],\"PUT\"],\"nbf\":null}");
         assertThat(key.admits(token, FID)).isTrue();
@@ -86,11 +90,16 @@ class TokenKeyTest {
     @Test
     void rejectsWrongKeyAlgorithmOrTime() throws Exception {
         String claims = "{\"fid\":\"" + FID + "\"}";
-        assertThat(key.admits(token("HS256", "HmacSHA256", "other", claims), FID)).isFalse();
-        assertThat(key.admits(token("none", "HmacSHA256", "secret", claims), FID)).isFalse();
-        assertThat(key.admits(token("HS256", "HmacSHA256", "secret", claims + "{}"), FID)).isFalse();
-        assertThat(key.admits(token("HS256", "HmacSHA256", "secret", "{\"fid\":\"" + FID), FID)).isFalse();
-        assertThat(key.admits(token("HS256", "HmacSHA256", "secret", "[\"" + FID + "\"]"), FID)).isFalse();
+        assertThat(key.admits(token("HS256", "HmacSHA256", "other", claims), FID))
+                .isFalse();
+        assertThat(key.admits(token("none", "HmacSHA256", "secret", claims), FID))
+                .isFalse();
+        assertThat(key.admits(token("HS256", "HmacSHA256", "secret", claims + "{}"), FID))
+                .isFalse();
+        assertThat(key.admits(token("HS256", "HmacSHA256", "secret", "{\"fid\":\"" + FID), FID))
+                .isFalse();
+        assertThat(key.admits(token("HS256", "HmacSHA256", "secret", "[\"" + FID + "\"]"), FID))
+                .isFalse();
         String early = token("HS256", "HmacSHA256", "secret", "{\"fid\":\"" + FID + "\",\"nbf\":1700000100}");
         assertThat(key.admits(early, FID)).isFalse();
         String textTime = token("HS256", "HmacSHA256", "secret", "{\"fid\":\"" + FID + "\",\"exp\":\"never\"}");

@@ -33,7 +33,8 @@ class VolumeMapsTest {
                     expected.remove(gone);
                 }
                 // Avoid assertThat here: it would dominate the run time.
-                boolean equal = Objects.equals(hashed.get(id), expected.get(id)) && Objects.equals(sorted.get(id), expected.get(id))
+                boolean equal = Objects.equals(hashed.get(id), expected.get(id))
+                        && Objects.equals(sorted.get(id), expected.get(id))
                         && hashed.size() == expected.size();
                 if (!equal) assertEqual(hashed, sorted, expected);
                 if (change % 250 == 0) assertEqual(hashed, sorted, expected);
@@ -42,11 +43,13 @@ class VolumeMapsTest {
         }
     }
 
-    private static void assertEqual(VolumeMap<String> hashed, SortedVolumeMap<String> sorted, TreeMap<Integer, String> expected) {
+    private static void assertEqual(
+            VolumeMap<String> hashed, SortedVolumeMap<String> sorted, TreeMap<Integer, String> expected) {
         assertThat(hashed.values()).containsExactlyInAnyOrderElementsOf(expected.values());
         assertThat(expected.keySet().stream().map(hashed::get)).containsExactlyElementsOf(expected.values());
         assertThat(hashed.size()).isEqualTo(expected.size());
         assertThat(sorted.values()).containsExactlyElementsOf(expected.values());
-        assertThat(sorted.ids()).containsExactly(expected.keySet().stream().mapToInt(id -> id).toArray());
+        assertThat(sorted.ids())
+                .containsExactly(expected.keySet().stream().mapToInt(id -> id).toArray());
     }
 }

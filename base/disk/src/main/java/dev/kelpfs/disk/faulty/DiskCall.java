@@ -9,5 +9,15 @@ import java.nio.file.Path;
  * @param bytes length of the write, read or reservation; otherwise 0
  */
 public record DiskCall(int number, Kind kind, Path path, long bytes) {
-    public enum Kind { READ, CREATE, RESERVE, WRITE, TRUNCATE, SYNC, RENAME, DELETE, SYNC_DIRECTORY }
+    public enum Kind {
+        READ,
+        CREATE,
+        RESERVE,
+        WRITE,
+        TRUNCATE,
+        SYNC,
+        RENAME,
+        DELETE,
+        SYNC_DIRECTORY
+    }
 }

@@ -39,14 +39,19 @@ public final class FaultyDisk implements Disk {
 
     @GuardedBy("this")
     private final Map<Path, FileHistory> names = new HashMap<>();
+
     @GuardedBy("this")
     private final Map<Path, FileHistory> durableNames = new HashMap<>();
+
     @GuardedBy("this")
     private final List<NameChange> unsyncedNameChanges = new ArrayList<>();
+
     @GuardedBy("this")
     private int calls;
+
     @GuardedBy("this")
     private boolean crashed;
+
     @GuardedBy("this")
     private @Nullable TornWrite torn;
 
@@ -111,7 +116,8 @@ public final class FaultyDisk implements Disk {
     private MemoryDisk diskWith(Map<Path, FileHistory> left, Function<FileHistory, byte[]> content) {
         Set<Path> directories = new HashSet<>(live.directories());
         Map<Path, byte[]> contents = new TreeMap<>();
-        for (Path path : left.keySet()) directories.add(path.getParent()); // if a file's deletion is lost, its directory's deletion is lost too
+        for (Path path : left.keySet())
+            directories.add(path.getParent()); // if a file's deletion is lost, its directory's deletion is lost too
         // Sort by name so that the same choices produce the same disk.
         new TreeMap<>(left).forEach((path, file) -> contents.put(path, content.apply(file)));
         try {
@@ -132,7 +138,8 @@ public final class FaultyDisk implements Disk {
             FileHistory history = new FileHistory(new byte[0]);
             changeName(new NameChange.Linked(name, history));
         }
-        @SuppressWarnings("NullAway") // a file created directly on the underlying disk has no history, but can still be read
+        @SuppressWarnings(
+                "NullAway") // a file created directly on the underlying disk has no history, but can still be read
         DiskFile faulty = new FaultyFile(this, path, file, names.get(name));
         return faulty;
     }
@@ -187,7 +194,8 @@ public final class FaultyDisk implements Disk {
         Set<NameChange> durable = Collections.newSetFromMap(new IdentityHashMap<>());
         for (NameChange change : unsyncedNameChanges.reversed()) {
             Set<Path> changedPaths = paths(change);
-            if (changedPaths.stream().noneMatch(path -> parent.equals(path.getParent()) || covered.contains(path))) continue;
+            if (changedPaths.stream().noneMatch(path -> parent.equals(path.getParent()) || covered.contains(path)))
+                continue;
             covered.addAll(changedPaths);
             durable.add(change);
         }

@@ -110,7 +110,8 @@ final class FileHistory {
         byte[] result = content;
         for (int page = kept.nextSetBit(0); page >= 0; page = kept.nextSetBit(page + 1)) {
             long start = (long) page * PAGE_BYTES - write.offset() % PAGE_BYTES;
-            result = withBytes(result, write, (int) Math.max(0, start), (int) Math.min(write.bytes().length, start + PAGE_BYTES));
+            result = withBytes(
+                    result, write, (int) Math.max(0, start), (int) Math.min(write.bytes().length, start + PAGE_BYTES));
         }
         int end = (int) write.offset() + write.bytes().length;
         return result.length < end && losses.choose(2) == 1 ? Arrays.copyOf(result, end) : result;

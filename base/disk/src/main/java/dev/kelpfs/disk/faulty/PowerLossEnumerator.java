@@ -39,7 +39,8 @@ public final class PowerLossEnumerator implements PowerLossChoices {
     public int choose(int bound) {
         if (position == digits.size()) digits.add(new int[] {0, bound});
         int[] digit = digits.get(position++);
-        if (digit[1] != bound) throw new IllegalStateException("this run diverged from the previous one; runs must be deterministic");
+        if (digit[1] != bound)
+            throw new IllegalStateException("this run diverged from the previous one; runs must be deterministic");
         return digit[0];
     }
 

@@ -18,14 +18,19 @@ final class MemoryContent {
 
     @GuardedBy("this")
     private byte[] bytes;
+
     @GuardedBy("this")
     private boolean shared; // the array is shared and must be copied on write
+
     @GuardedBy("this")
     private int size;
+
     @GuardedBy("this")
     private long allocatedBytes; // space used by content and reservations; 0 once the file is deleted
+
     @GuardedBy("this")
     private Instant modified;
+
     @GuardedBy("this")
     private boolean isLinked = true;
 
@@ -104,7 +109,8 @@ final class MemoryContent {
 
     synchronized void truncate(long newSize) {
         if (newSize < 0 || newSize > size) {
-            throw new IllegalArgumentException("cannot truncate " + path + " from " + size + " to " + newSize + " bytes");
+            throw new IllegalArgumentException(
+                    "cannot truncate " + path + " from " + size + " to " + newSize + " bytes");
         }
         if (shared) copyBytes((int) newSize);
         else Arrays.fill(bytes, (int) newSize, size, (byte) 0);

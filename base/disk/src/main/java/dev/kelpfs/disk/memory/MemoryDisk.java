@@ -21,9 +21,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -35,8 +35,10 @@ public final class MemoryDisk implements Disk {
     // The namespace is guarded by this; each file's content has its own lock.
     @GuardedBy("this")
     private final Map<Path, MemoryContent> files = new TreeMap<>();
+
     @GuardedBy("this")
     private final Set<Path> directories = new HashSet<>();
+
     @GuardedBy("this")
     private final Map<Path, String> locks = new HashMap<>();
 
@@ -62,7 +64,8 @@ public final class MemoryDisk implements Disk {
      * @param contents file contents by absolute path, whose parents must be in {@code directories}; the arrays are not
      *     copied and must not be modified afterwards
      */
-    public static MemoryDisk of(InstantSource clock, long capacityBytes, Set<Path> directories, Map<Path, byte[]> contents)
+    public static MemoryDisk of(
+            InstantSource clock, long capacityBytes, Set<Path> directories, Map<Path, byte[]> contents)
             throws IOException {
         MemoryDisk disk = new MemoryDisk(clock, capacityBytes);
         for (Path directory : directories) disk.createDirectories(directory);
@@ -102,7 +105,8 @@ public final class MemoryDisk implements Disk {
     private static IOException directoryAt(Path path, Open mode) {
         return switch (mode) {
             case READ, READ_WRITE -> new FileSystemException(path.toString(), null, "is a directory, expected a file");
-            case CREATE, CREATE_NEW -> new FileAlreadyExistsException(path.toString(), null, "exists and is a directory");
+            case CREATE, CREATE_NEW ->
+                new FileAlreadyExistsException(path.toString(), null, "exists and is a directory");
         };
     }
 
@@ -155,7 +159,8 @@ public final class MemoryDisk implements Disk {
     @Override
     public synchronized void createDirectories(Path directory) throws IOException {
         for (Path at = clean(directory); at != null; at = at.getParent()) {
-            if (files.containsKey(at)) throw new FileAlreadyExistsException(at.toString(), null, "exists and is not a directory");
+            if (files.containsKey(at))
+                throw new FileAlreadyExistsException(at.toString(), null, "exists and is not a directory");
         }
         for (Path at = clean(directory); at != null && at.getParent() != null; at = at.getParent()) directories.add(at);
     }
@@ -168,7 +173,8 @@ public final class MemoryDisk implements Disk {
         if (content == null) throw new NoSuchFileException(from.toString());
         Path parent = target.getParent();
         if (parent != null && !directoryExists(parent)) throw new NoSuchFileException(to.toString());
-        if (directoryExists(target)) throw new FileAlreadyExistsException(to.toString(), null, "exists and is a directory");
+        if (directoryExists(target))
+            throw new FileAlreadyExistsException(to.toString(), null, "exists and is a directory");
         if (source.equals(target)) return;
         files.remove(source);
         MemoryContent replaced = files.put(target, content);
@@ -179,7 +185,8 @@ public final class MemoryDisk implements Disk {
     public synchronized void delete(Path path) throws IOException {
         Path name = clean(path);
         if (directoryExists(name)) {
-            if (name.getParent() == null || !list(path).isEmpty()) throw new DirectoryNotEmptyException(path.toString());
+            if (name.getParent() == null || !list(path).isEmpty())
+                throw new DirectoryNotEmptyException(path.toString());
             directories.remove(name);
             return;
         }
@@ -254,11 +261,14 @@ public final class MemoryDisk implements Disk {
 
     private static Path clean(Path path) {
         // Fast path: tests open millions of files, and nearly all paths are already normalized.
-        return path.isAbsolute() && !path.toString().contains("/.") ? path : path.toAbsolutePath().normalize();
+        return path.isAbsolute() && !path.toString().contains("/.")
+                ? path
+                : path.toAbsolutePath().normalize();
     }
 
     private final class MemoryLock implements DiskLock {
         private final Path name;
+
         @GuardedBy("MemoryDisk.this")
         private boolean held = true; // guarded by the disk's lock
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 /** The capacity shared by all files on a memory disk. */
 final class MemorySpace {
     private final long capacityBytes;
+
     @GuardedBy("this")
     private long usedBytes; // guarded by this
 

@@ -53,7 +53,8 @@ final class ChannelFile implements DiskFile {
             }
             throw new FileSystemException(path.toString(), null, "is a directory, expected a file");
         }
-        AsynchronousFileChannel channel = AsynchronousFileChannel.open(path, options, CALLER_RUNS, OwnerOnly.attributes(path));
+        AsynchronousFileChannel channel =
+                AsynchronousFileChannel.open(path, options, CALLER_RUNS, OwnerOnly.attributes(path));
         return new ChannelFile(path, mode != Open.READ, channel);
     }
 
@@ -113,7 +114,8 @@ final class ChannelFile implements DiskFile {
     public void truncate(long size) throws IOException {
         checkWritable();
         long now = size();
-        if (size < 0 || size > now) throw new IllegalArgumentException("cannot truncate " + path + " from " + now + " to " + size + " bytes");
+        if (size < 0 || size > now)
+            throw new IllegalArgumentException("cannot truncate " + path + " from " + now + " to " + size + " bytes");
         try {
             channel.truncate(size);
         } catch (IOException failed) {

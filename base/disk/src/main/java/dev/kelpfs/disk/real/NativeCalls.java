@@ -47,8 +47,9 @@ final class NativeCalls {
 
     private static final MemoryLayout LONG = ValueLayout.JAVA_LONG;
 
-    private static final boolean LINUX = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux")
-            && ValueLayout.ADDRESS.byteSize() == Long.BYTES;
+    private static final boolean LINUX =
+            System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux")
+                    && ValueLayout.ADDRESS.byteSize() == Long.BYTES;
 
     /**
      * A single signature for all calls: each argument occupies a 64-bit register, and a function reads only as many
@@ -74,8 +75,15 @@ final class NativeCalls {
 
     /** Returns whether native calls are available on this platform. */
     static boolean available() {
-        return OPEN != null && CLOSE != null && PREAD != null && PWRITE != null && PWRITEV != null && LSEEK != null
-                && FTRUNCATE != null && FDATASYNC != null && FSYNC != null;
+        return OPEN != null
+                && CLOSE != null
+                && PREAD != null
+                && PWRITE != null
+                && PWRITEV != null
+                && LSEEK != null
+                && FTRUNCATE != null
+                && FDATASYNC != null
+                && FSYNC != null;
     }
 
     /** Returns whether the C library supports non-blocking reads. */
@@ -124,7 +132,8 @@ final class NativeCalls {
     static long preadNow(ScratchMemory scratch, int fd, long address, long bytes, long offset) {
         scratch.vector(0, address, bytes);
         try {
-            return (long) linked(PREADV2).invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), 1L, offset, RWF_NOWAIT);
+            return (long) linked(PREADV2)
+                    .invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), 1L, offset, RWF_NOWAIT);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -135,7 +144,8 @@ final class NativeCalls {
         // The call takes a pointer to the offset, so borrow the scratch iovec to hold it.
         scratch.vector(0, offset, 0);
         try {
-            return (long) linked(SENDFILE).invokeExact(scratch.errno, (long) socket, (long) fd, scratch.vectorAddress(), bytes, 0L);
+            return (long) linked(SENDFILE)
+                    .invokeExact(scratch.errno, (long) socket, (long) fd, scratch.vectorAddress(), bytes, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -152,7 +162,8 @@ final class NativeCalls {
     /** Writes the first {@code count} entries of the scratch iovec. */
     static long pwritev(ScratchMemory scratch, int fd, int count, long offset) {
         try {
-            return (long) linked(PWRITEV).invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), (long) count, offset, 0L);
+            return (long) linked(PWRITEV)
+                    .invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), (long) count, offset, 0L);
         } catch (Throwable impossible) {
             throw bug(impossible);
         }
@@ -207,7 +218,9 @@ final class NativeCalls {
         try {
             Linker linker = Linker.nativeLinker();
             Optional<MemorySegment> symbol = linker.defaultLookup().find(name);
-            return symbol.isEmpty() ? null : linker.downcallHandle(symbol.get(), FIVE_WORDS, Linker.Option.captureCallState("errno"));
+            return symbol.isEmpty()
+                    ? null
+                    : linker.downcallHandle(symbol.get(), FIVE_WORDS, Linker.Option.captureCallState("errno"));
         } catch (IllegalCallerException | UnsupportedOperationException | IllegalArgumentException unsupported) {
             return null;
         }
@@ -215,6 +228,7 @@ final class NativeCalls {
 
     private static IllegalStateException bug(Throwable cause) {
         if (cause instanceof Error error) throw error;
-        return new IllegalStateException("downcall invoked with a signature other than the one it was linked with", cause);
+        return new IllegalStateException(
+                "downcall invoked with a signature other than the one it was linked with", cause);
     }
 }

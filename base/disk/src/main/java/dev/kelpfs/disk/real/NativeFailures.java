@@ -28,8 +28,8 @@ final class NativeFailures {
             case NativeCalls.EIO -> new DeviceErrorException(path, operation);
             case NativeCalls.ENOTDIR -> new FileSystemException(name, null, "not a directory");
             case NativeCalls.EISDIR -> new FileSystemException(name, null, "is a directory, expected a file");
-            case NativeCalls.EMFILE, NativeCalls.ENFILE -> new FileSystemException(
-                    name, null, "too many open files; raise the limit (ulimit -n)");
+            case NativeCalls.EMFILE, NativeCalls.ENFILE ->
+                new FileSystemException(name, null, "too many open files; raise the limit (ulimit -n)");
             case NativeCalls.EROFS -> new FileSystemException(name, null, "the file system is read-only");
             case NativeCalls.EFBIG -> new FileSystemException(name, null, "file too large for the file system");
             default -> new IOException(operation + " " + name + " failed with errno " + errno);

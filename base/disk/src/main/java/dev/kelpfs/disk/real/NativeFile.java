@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class NativeFile implements DiskFile {
     /** Mode of new files: accessible only to the process's user. */
     private static final int MODE = 0600;
+
     private static final int CLOSED = Integer.MIN_VALUE;
 
     /** The JVM's file name encoding, so that a name refers to the same file here as in {@code java.nio.file}. */
@@ -176,7 +177,7 @@ final class NativeFile implements DiskFile {
                 if (sent >= 0) return sent;
                 int error = scratch.error();
                 switch (error) {
-                    case NativeCalls.EINTR -> { }
+                    case NativeCalls.EINTR -> {}
                     case NativeCalls.EAGAIN -> {
                         return 0;
                     }
@@ -312,7 +313,8 @@ final class NativeFile implements DiskFile {
         try {
             long now = size(scratch);
             if (size < 0 || size > now) {
-                throw new IllegalArgumentException("cannot truncate " + path + " from " + now + " to " + size + " bytes");
+                throw new IllegalArgumentException(
+                        "cannot truncate " + path + " from " + now + " to " + size + " bytes");
             }
             while (NativeCalls.ftruncate(scratch, fd, size) < 0) retryIfInterrupted(scratch, "truncate");
         } finally {
@@ -332,7 +334,8 @@ final class NativeFile implements DiskFile {
 
     @Override
     public void close() throws IOException {
-        if (uses.getAndUpdate(calls -> calls | CLOSED) != 0) return; // already closed, or the last call in progress will close it
+        if (uses.getAndUpdate(calls -> calls | CLOSED) != 0)
+            return; // already closed, or the last call in progress will close it
         ScratchMemory scratch = ScratchMemory.take();
         try {
             releaseDescriptor(scratch);
@@ -380,7 +383,8 @@ final class NativeFile implements DiskFile {
     }
 
     private static void checkArguments(ByteBuffer target, long offset) {
-        if (target.isReadOnly()) throw new ReadOnlyBufferException(); // the kernel would write to a read-only buffer regardless
+        if (target.isReadOnly())
+            throw new ReadOnlyBufferException(); // the kernel would write to a read-only buffer regardless
         checkOffset(offset);
     }
 

@@ -7,8 +7,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 /** Permissions for files created through the JDK, matching those of {@link NativeFile}. */
 final class OwnerOnly {
     private static final FileAttribute<?>[] NONE = {};
-    private static final FileAttribute<?>[] READ_AND_WRITE =
-            {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))};
+    private static final FileAttribute<?>[] READ_AND_WRITE = {
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+    };
 
     private OwnerOnly() {}
 

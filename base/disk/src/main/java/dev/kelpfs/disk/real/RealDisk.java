@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 public final class RealDisk implements Disk {
     /** Unix file mode bits. */
     private static final int FILE_TYPE = 0xf000;
+
     private static final int SOCKET = 0xc000;
 
     private final boolean nativeCalls;
@@ -127,11 +128,13 @@ public final class RealDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        if (Files.isDirectory(to)) throw new FileAlreadyExistsException(to.toString(), null, "exists and is a directory");
+        if (Files.isDirectory(to))
+            throw new FileAlreadyExistsException(to.toString(), null, "exists and is a directory");
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         } catch (AtomicMoveNotSupportedException crossDevice) {
-            throw new IOException("cannot atomically rename " + from + " to " + to + ": they are on different file systems",
+            throw new IOException(
+                    "cannot atomically rename " + from + " to " + to + ": they are on different file systems",
                     crossDevice);
         }
     }
@@ -204,7 +207,8 @@ public final class RealDisk implements Disk {
         PosixFileAttributeView owners = Files.getFileAttributeView(path, PosixFileAttributeView.class);
         if (owners == null) return;
         // The enum constants are in bit order, starting with owner read.
-        owners.setPermissions(Arrays.stream(PosixFilePermission.values()).filter(each -> (mode & 0400 >> each.ordinal()) != 0)
+        owners.setPermissions(Arrays.stream(PosixFilePermission.values())
+                .filter(each -> (mode & 0400 >> each.ordinal()) != 0)
                 .collect(Collectors.toSet()));
     }
 
@@ -219,7 +223,8 @@ public final class RealDisk implements Disk {
 
     @Override
     public DiskLock lock(Path path, String owner) throws IOException {
-        if (Files.isDirectory(path)) throw new FileAlreadyExistsException(path.toString(), null, "exists and is a directory");
+        if (Files.isDirectory(path))
+            throw new FileAlreadyExistsException(path.toString(), null, "exists and is a directory");
         return RealLock.acquire(path, owner);
     }
 }

@@ -34,8 +34,8 @@ final class ScratchMemory {
     private @Nullable ByteBuffer carrier;
 
     private ScratchMemory() {
-        MemorySegment block = Arena.ofAuto().allocate(MemoryLayout.sequenceLayout(
-                2 + 2 * MAX_RANGES, ValueLayout.JAVA_LONG));
+        MemorySegment block =
+                Arena.ofAuto().allocate(MemoryLayout.sequenceLayout(2 + 2 * MAX_RANGES, ValueLayout.JAVA_LONG));
         errno = block.asSlice(0, 2 * Long.BYTES);
         vector = block.asSlice(2 * Long.BYTES);
         vectorAddress = vector.address();

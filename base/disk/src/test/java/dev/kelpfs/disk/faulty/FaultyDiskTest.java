@@ -55,17 +55,18 @@ class FaultyDiskTest extends DiskContract {
         watched.syncDirectory(Path.of("/"));
         watched.delete(FILE); // The file no longer exists.
         watched.delete(OTHER);
-        assertThat(observed).containsExactly(
-                new DiskCall(1, Kind.CREATE, FILE, 0),
-                new DiskCall(2, Kind.WRITE, FILE, 3),
-                new DiskCall(3, Kind.RESERVE, FILE, 10),
-                new DiskCall(0, Kind.READ, FILE, 2),
-                new DiskCall(0, Kind.READ, FILE, 3),
-                new DiskCall(4, Kind.TRUNCATE, FILE, 0),
-                new DiskCall(5, Kind.SYNC, FILE, 0),
-                new DiskCall(6, Kind.RENAME, OTHER, 0),
-                new DiskCall(7, Kind.SYNC_DIRECTORY, Path.of("/"), 0),
-                new DiskCall(8, Kind.DELETE, OTHER, 0));
+        assertThat(observed)
+                .containsExactly(
+                        new DiskCall(1, Kind.CREATE, FILE, 0),
+                        new DiskCall(2, Kind.WRITE, FILE, 3),
+                        new DiskCall(3, Kind.RESERVE, FILE, 10),
+                        new DiskCall(0, Kind.READ, FILE, 2),
+                        new DiskCall(0, Kind.READ, FILE, 3),
+                        new DiskCall(4, Kind.TRUNCATE, FILE, 0),
+                        new DiskCall(5, Kind.SYNC, FILE, 0),
+                        new DiskCall(6, Kind.RENAME, OTHER, 0),
+                        new DiskCall(7, Kind.SYNC_DIRECTORY, Path.of("/"), 0),
+                        new DiskCall(8, Kind.DELETE, OTHER, 0));
         assertThat(watched.calls()).isEqualTo(8);
     }
 
@@ -73,8 +74,11 @@ class FaultyDiskTest extends DiskContract {
     void failedCallChangesNothing() throws IOException {
         for (Kind kind : Kind.values()) {
             boolean[] armed = {false};
-            FaultyDisk faulty = new FaultyDisk(new MemoryDisk(), call -> armed[0] && call.kind() == kind
-                    ? new Fault.Fail(new DeviceErrorException(call.path(), "call on"), 0) : Fault.NONE);
+            FaultyDisk faulty = new FaultyDisk(
+                    new MemoryDisk(),
+                    call -> armed[0] && call.kind() == kind
+                            ? new Fault.Fail(new DeviceErrorException(call.path(), "call on"), 0)
+                            : Fault.NONE);
             try (DiskFile file = faulty.open(FILE, Open.CREATE)) {
                 file.write(text("content"), 0);
                 Map<Path, byte[]> before = faulty.afterProcessDeath().snapshot();
@@ -102,8 +106,9 @@ class FaultyDiskTest extends DiskContract {
 
     @Test
     void failedWriteMayBePartial() throws IOException {
-        FaultyDisk faulty = new FaultyDisk(new MemoryDisk(), call -> call.number() == 2
-                ? new Fault.Fail(new DiskFullException(call.path()), 3) : Fault.NONE);
+        FaultyDisk faulty = new FaultyDisk(
+                new MemoryDisk(),
+                call -> call.number() == 2 ? new Fault.Fail(new DiskFullException(call.path()), 3) : Fault.NONE);
         try (DiskFile file = faulty.open(FILE, Open.CREATE)) {
             assertThatThrownBy(() -> file.write(new ByteBuffer[] {text("ab"), text("cdef")}, 0))
                     .isInstanceOf(DiskFullException.class);
@@ -142,7 +147,9 @@ class FaultyDiskTest extends DiskContract {
             same.write(text("......"), 0);
             assertThatThrownBy(() -> same.write(text("abcdef"), 0)).isInstanceOf(CrashedException.class);
             assertThatThrownBy(() -> same.write(text("later"), 0)).isInstanceOf(CrashedException.class);
-            assertThat(content(immediate.afterProcessDeath(done))).as("torn length chosen after the crash").isEqualTo(left);
+            assertThat(content(immediate.afterProcessDeath(done)))
+                    .as("torn length chosen after the crash")
+                    .isEqualTo(left);
         }
     }
 

@@ -47,10 +47,16 @@ class PowerLossEnumeratorTest {
     void enumeratesSmallPageSetsAndSamplesLargeOnes() {
         assertThat(pages(2)).containsExactlyInAnyOrder("x-", "-x");
         assertThat(pages(3)).containsExactlyInAnyOrder("x--", "-x-", "xx-", "--x", "x-x", "-xx");
-        assertThat(pages(4)).doesNotHaveDuplicates().hasSize(14).allMatch(text -> text.contains("x") && text.contains("-"));
-        assertThat(pages(5)).containsExactlyInAnyOrder(
-                "x----", "-xxxx", "--x--", "xx-xx", "----x", "xxxx-", "x-x-x", "-x-x-");
-        assertThat(pages(300)).hasSize(8).doesNotHaveDuplicates().allMatch(text -> text.contains("x") && text.contains("-"));
+        assertThat(pages(4))
+                .doesNotHaveDuplicates()
+                .hasSize(14)
+                .allMatch(text -> text.contains("x") && text.contains("-"));
+        assertThat(pages(5))
+                .containsExactlyInAnyOrder("x----", "-xxxx", "--x--", "xx-xx", "----x", "xxxx-", "x-x-x", "-x-x-");
+        assertThat(pages(300))
+                .hasSize(8)
+                .doesNotHaveDuplicates()
+                .allMatch(text -> text.contains("x") && text.contains("-"));
     }
 
     private static List<String> pages(int count) {

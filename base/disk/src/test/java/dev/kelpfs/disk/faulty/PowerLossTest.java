@@ -59,7 +59,8 @@ class PowerLossTest {
             file.write(text("1"), 0);
             file.write(text("2"), 1);
         }
-        assertThat(outcomes(disk)).containsExactlyInAnyOrder("a=", "a=\0", "a=1", "a=1\0", "a=\0\0", "a=12", "a=\0" + "2");
+        assertThat(outcomes(disk))
+                .containsExactlyInAnyOrder("a=", "a=\0", "a=1", "a=1\0", "a=\0\0", "a=12", "a=\0" + "2");
     }
 
     @Test
@@ -69,10 +70,12 @@ class PowerLossTest {
             file.write(text("x".repeat(200)), 4000);
         }
         String[] left = {"-".repeat(4000), "-".repeat(3992)};
-        assertThat(outcomes(disk)).contains(
-                "a=" + left[0] + "x".repeat(200) + left[1],
-                "a=" + left[0] + "-".repeat(96) + "x".repeat(104) + left[1], // The second page without the first.
-                "a=" + left[0] + "-".repeat(200) + left[1]);
+        assertThat(outcomes(disk))
+                .contains(
+                        "a=" + left[0] + "x".repeat(200) + left[1],
+                        "a=" + left[0] + "-".repeat(96) + "x".repeat(104)
+                                + left[1], // The second page without the first.
+                        "a=" + left[0] + "-".repeat(200) + left[1]);
     }
 
     @Test
@@ -93,11 +96,14 @@ class PowerLossTest {
                     content.replace(bounds[page], bounds[page + 1], "x".repeat(bounds[page + 1] - bounds[page]));
                 }
                 legal.add("a=" + content);
-                content.setLength(Math.max(content.length(), bounds[4])); // The length is persisted separately from the content.
+                content.setLength(
+                        Math.max(content.length(), bounds[4])); // The length is persisted separately from the content.
                 legal.add("a=" + content);
             }
             Set<String> left = outcomes(disk);
-            assertThat(left.containsAll(legal)).as("%d bytes before", before.length()).isTrue();
+            assertThat(left.containsAll(legal))
+                    .as("%d bytes before", before.length())
+                    .isTrue();
             left.removeAll(legal);
             // The write is either lost entirely or replaced by zeros; here, all three tear positions fall on page
             // boundaries.
@@ -114,7 +120,8 @@ class PowerLossTest {
         SplittableRandom random = new Seed(7).random();
         Set<String> seen = new TreeSet<>();
         for (int i = 0; i < 3_000; i++) {
-            String left = render(disk.afterPowerLoss(PowerLossChoices.random(random))).substring("a=".length());
+            String left =
+                    render(disk.afterPowerLoss(PowerLossChoices.random(random))).substring("a=".length());
             StringBuilder pages = new StringBuilder();
             for (int page = 0; page < 5; page++) {
                 String part = left.substring(page * 4096, (page + 1) * 4096);
@@ -134,8 +141,9 @@ class PowerLossTest {
         SplittableRandom random = new Seed(3).random();
         Set<String> seen = new TreeSet<>();
         for (int i = 0; i < 500; i++) seen.add(render(disk.afterPowerLoss(PowerLossChoices.random(random))));
-        assertThat(seen).containsExactlyInAnyOrder(
-                "a=......", "a=a.....", "a=ab....", "a=abc...", "a=abcd..", "a=abcde.", "a=abcdef");
+        assertThat(seen)
+                .containsExactlyInAnyOrder(
+                        "a=......", "a=a.....", "a=ab....", "a=abc...", "a=abcd..", "a=abcde.", "a=abcdef");
     }
 
     @Test
@@ -152,7 +160,8 @@ class PowerLossTest {
     @Test
     void syncCoversOnlyItsFile() throws IOException {
         FaultyDisk disk = diskWith(A, "", B, "");
-        try (DiskFile a = disk.open(A, Open.READ_WRITE); DiskFile b = disk.open(B, Open.READ_WRITE)) {
+        try (DiskFile a = disk.open(A, Open.READ_WRITE);
+                DiskFile b = disk.open(B, Open.READ_WRITE)) {
             a.write(text("a"), 0);
             b.write(text("b"), 0);
             a.sync();
@@ -163,7 +172,8 @@ class PowerLossTest {
     @Test
     void syncCoversWritesFromOtherHandles() throws IOException {
         FaultyDisk disk = diskWith(A, "");
-        try (DiskFile writer = disk.open(A, Open.READ_WRITE); DiskFile syncer = disk.open(A, Open.READ_WRITE)) {
+        try (DiskFile writer = disk.open(A, Open.READ_WRITE);
+                DiskFile syncer = disk.open(A, Open.READ_WRITE)) {
             writer.write(text("a"), 0);
             syncer.sync();
         }
@@ -265,8 +275,11 @@ class PowerLossTest {
     @Test
     void dataIsNeverDurableAfterFailedSync() throws IOException {
         boolean[] failing = {false};
-        FaultyDisk disk = new FaultyDisk(new MemoryDisk(), call -> failing[0] && call.kind() == Kind.SYNC
-                ? new Fault.Fail(new DeviceErrorException(call.path(), "sync"), 0) : Fault.NONE);
+        FaultyDisk disk = new FaultyDisk(
+                new MemoryDisk(),
+                call -> failing[0] && call.kind() == Kind.SYNC
+                        ? new Fault.Fail(new DeviceErrorException(call.path(), "sync"), 0)
+                        : Fault.NONE);
         try (DiskFile file = disk.open(A, Open.CREATE_NEW)) {
             disk.syncDirectory(ROOT);
             file.write(text("1"), 0);
@@ -299,7 +312,8 @@ class PowerLossTest {
             FaultyDisk disk = diskWith(A, "durable");
             play(disk, new Seed(i).random(), 30);
             String first = render(disk.afterPowerLoss(PowerLossChoices.random(new Seed(i).random())));
-            assertThat(render(disk.afterPowerLoss(PowerLossChoices.random(new Seed(i).random())))).isEqualTo(first);
+            assertThat(render(disk.afterPowerLoss(PowerLossChoices.random(new Seed(i).random()))))
+                    .isEqualTo(first);
             seen.add(first);
         }
         assertThat(seen).hasSizeGreaterThan(25);
@@ -317,12 +331,18 @@ class PowerLossTest {
             FaultyDisk disk = diskWith(A, "");
             List<Set<Integer>> legal = play(disk, random, 40);
             for (int i = 0; i < 20; i++) {
-                byte[] content = disk.afterPowerLoss(PowerLossChoices.random(random)).snapshot().get(A);
+                byte[] content = disk.afterPowerLoss(PowerLossChoices.random(random))
+                        .snapshot()
+                        .get(A);
                 for (int at = 0; at < content.length; at++) {
-                    assertThat(legal.get(at)).as("byte %d in run %d of seed %s", at, run, seed).contains((int) content[at]);
+                    assertThat(legal.get(at))
+                            .as("byte %d in run %d of seed %s", at, run, seed)
+                            .contains((int) content[at]);
                 }
                 for (int at = content.length; at < POSITIONS; at++) {
-                    assertThat(legal.get(at)).as("missing byte %d in run %d of seed %s", at, run, seed).contains(ABSENT);
+                    assertThat(legal.get(at))
+                            .as("missing byte %d in run %d of seed %s", at, run, seed)
+                            .contains(ABSENT);
                 }
             }
         }
@@ -366,7 +386,8 @@ class PowerLossTest {
                         System.arraycopy(bytes, 0, now, offset, bytes.length);
                         for (int at = 0; at < end; at++) {
                             // Before the end of a write, any offset without a durable byte may become a gap.
-                            if (legal.get(at).contains(ABSENT) || mayBeGap.get(at)) legal.get(at).add(0);
+                            if (legal.get(at).contains(ABSENT) || mayBeGap.get(at))
+                                legal.get(at).add(0);
                             if (at >= offset) legal.get(at).add((int) bytes[at - offset]);
                         }
                     }
@@ -398,8 +419,9 @@ class PowerLossTest {
     /** Formats all files as "name=content name=content". */
     private static String render(MemoryDisk disk) {
         Map<String, String> files = new TreeMap<>();
-        disk.snapshot().forEach((path, bytes) ->
-                files.put(path.toString().substring(1), new String(bytes, StandardCharsets.ISO_8859_1)));
+        disk.snapshot()
+                .forEach((path, bytes) ->
+                        files.put(path.toString().substring(1), new String(bytes, StandardCharsets.ISO_8859_1)));
         return files.entrySet().stream().map(Map.Entry::toString).collect(Collectors.joining(" "));
     }
 

@@ -29,11 +29,13 @@ class MemoryDiskTest extends DiskContract {
     @Test
     void fillsUpAndKeepsWhatFits() throws IOException {
         MemoryDisk small = new MemoryDisk(InstantSource.fixed(Instant.EPOCH), 10);
-        try (DiskFile file = small.open(FILE, Open.CREATE); DiskFile other = small.open(OTHER, Open.CREATE)) {
+        try (DiskFile file = small.open(FILE, Open.CREATE);
+                DiskFile other = small.open(OTHER, Open.CREATE)) {
             other.write(text("1234"), 0);
             assertThat(small.space(FILE).freeBytes()).isEqualTo(6);
             assertThatThrownBy(() -> file.write(new ByteBuffer[] {text("abc"), text("defgh")}, 0))
-                    .isInstanceOf(DiskFullException.class).hasMessageContaining("/file");
+                    .isInstanceOf(DiskFullException.class)
+                    .hasMessageContaining("/file");
             assertThat(content(small, FILE)).isEqualTo("abcdef");
             assertThat(small.space(FILE).freeBytes()).isZero();
             file.write(text("ABCDEF"), 0); // Overwriting needs no extra space.
@@ -53,10 +55,15 @@ class MemoryDiskTest extends DiskContract {
     @Test
     void reservedSpaceIsExclusive() throws IOException {
         MemoryDisk small = new MemoryDisk(InstantSource.fixed(Instant.EPOCH), 10);
-        try (DiskFile file = small.open(FILE, Open.CREATE); DiskFile other = small.open(OTHER, Open.CREATE)) {
+        try (DiskFile file = small.open(FILE, Open.CREATE);
+                DiskFile other = small.open(OTHER, Open.CREATE)) {
             file.write(text("ab"), 0);
-            assertThatThrownBy(() -> file.reserve(11)).isInstanceOf(DiskFullException.class).hasMessageContaining("/file");
-            assertThat(small.space(FILE).freeBytes()).as("a failed reservation holds no space").isEqualTo(8);
+            assertThatThrownBy(() -> file.reserve(11))
+                    .isInstanceOf(DiskFullException.class)
+                    .hasMessageContaining("/file");
+            assertThat(small.space(FILE).freeBytes())
+                    .as("a failed reservation holds no space")
+                    .isEqualTo(8);
             file.reserve(7);
             file.reserve(5); // Less than is already reserved.
             assertThat(small.space(FILE).freeBytes()).isEqualTo(3);
@@ -68,7 +75,9 @@ class MemoryDiskTest extends DiskContract {
             other.truncate(1);
             file.reserve(9);
             file.truncate(4);
-            assertThat(small.space(FILE).freeBytes()).as("truncation releases the reserved space beyond the new end").isEqualTo(5);
+            assertThat(small.space(FILE).freeBytes())
+                    .as("truncation releases the reserved space beyond the new end")
+                    .isEqualTo(5);
             file.reserve(9);
             small.delete(FILE);
             assertThat(small.space(OTHER).freeBytes()).isEqualTo(9);
@@ -110,7 +119,8 @@ class MemoryDiskTest extends DiskContract {
         MemoryDisk own = MemoryDisk.of(InstantSource.fixed(Instant.EPOCH), 20, Set.of(Path.of("/a")), given);
         assertThat(own.directories()).containsExactly(Path.of("/a"));
         assertThat(own.space(FILE).freeBytes()).isEqualTo(8);
-        try (DiskFile file = own.open(FILE, Open.READ_WRITE); DiskFile other = own.open(OTHER, Open.READ_WRITE)) {
+        try (DiskFile file = own.open(FILE, Open.READ_WRITE);
+                DiskFile other = own.open(OTHER, Open.READ_WRITE)) {
             file.write(text("C"), 0);
             other.truncate(2);
             other.write(text("!"), 4);

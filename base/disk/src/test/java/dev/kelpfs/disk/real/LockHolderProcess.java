@@ -12,7 +12,8 @@ final class LockHolderProcess {
 
     public static void main(String[] args) throws IOException, InterruptedException {
         try {
-            RealDisk.create().lock(Path.of(args[0]), "taker " + ProcessHandle.current().pid());
+            RealDisk.create()
+                    .lock(Path.of(args[0]), "taker " + ProcessHandle.current().pid());
         } catch (LockHeldException held) {
             System.out.println(held.getMessage());
             System.exit(EXIT_LOCK_HELD);

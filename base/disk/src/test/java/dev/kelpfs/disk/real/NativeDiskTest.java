@@ -41,17 +41,22 @@ class NativeDiskTest extends RealDiskContract {
         Files.write(root.resolve("file"), content);
         Path target = Files.createFile(root.resolve("target"));
         ScratchMemory scratch = ScratchMemory.take();
-        try (DiskFile file = disk.open(root.resolve("file"), Open.READ); Arena arena = Arena.ofConfined()) {
+        try (DiskFile file = disk.open(root.resolve("file"), Open.READ);
+                Arena arena = Arena.ofConfined()) {
             int descriptor = NativeCalls.open(
                     scratch, arena.allocateFrom(target.toString()).address(), NativeCalls.O_RDWR, 0);
             assertThat(descriptor).isPositive();
             assertThat(file.canSend()).isTrue();
             assertThat(file.send(descriptor, 7, content.length)).isEqualTo(content.length - 7);
-            assertThat(file.send(descriptor, content.length, 10)).as("at end of file").isZero();
+            assertThat(file.send(descriptor, content.length, 10))
+                    .as("at end of file")
+                    .isZero();
             assertThat(NativeCalls.close(scratch, descriptor)).isZero();
             assertThat(Files.readAllBytes(target)).isEqualTo(Arrays.copyOfRange(content, 7, content.length));
             assertThatThrownBy(() -> file.send(descriptor, -1, 1)).isInstanceOf(IllegalArgumentException.class);
-            assertThatThrownBy(() -> file.send(1_000_000, 0, 1)).as("no such socket").isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> file.send(1_000_000, 0, 1))
+                    .as("no such socket")
+                    .isInstanceOf(IOException.class);
         } finally {
             scratch.release();
         }
@@ -61,7 +66,8 @@ class NativeDiskTest extends RealDiskContract {
     void readNowReturnsCachedData() throws IOException {
         assumeTrue(
                 SUPPORTED.contains(Files.getFileStore(root).type()),
-                "non-blocking reads are tested on " + SUPPORTED + ", but the temporary directory is on " + Files.getFileStore(root).type());
+                "non-blocking reads are tested on " + SUPPORTED + ", but the temporary directory is on "
+                        + Files.getFileStore(root).type());
         byte[] content = new Seed(7).bytes(10 * PAGE_BYTES + 17);
         Files.write(root.resolve("file"), content);
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
@@ -101,7 +107,8 @@ class NativeDiskTest extends RealDiskContract {
                 assertThat(array(target.flip())).isEqualTo(Arrays.copyOfRange(content, offset, offset + got));
             }
         }
-        if (SUPPORTED.contains(Files.getFileStore(root).type())) assertThat(blocked).isPositive();
+        if (SUPPORTED.contains(Files.getFileStore(root).type()))
+            assertThat(blocked).isPositive();
     }
 
     /** If one file system rejects non-blocking reads, they must still be attempted on others. */
@@ -109,11 +116,13 @@ class NativeDiskTest extends RealDiskContract {
     void tracksReadNowSupportPerFileSystem() throws IOException {
         assumeTrue(
                 SUPPORTED.contains(Files.getFileStore(root).type()),
-                "non-blocking reads are tested on " + SUPPORTED + ", but the temporary directory is on " + Files.getFileStore(root).type());
+                "non-blocking reads are tested on " + SUPPORTED + ", but the temporary directory is on "
+                        + Files.getFileStore(root).type());
         Path procFile = Path.of("/proc/self/status"); // Generated on each read.
         assumeTrue(Files.isReadable(procFile), "needs " + procFile);
         store("file", "content");
-        try (DiskFile unsupported = disk.open(procFile, Open.READ); DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
+        try (DiskFile unsupported = disk.open(procFile, Open.READ);
+                DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
             for (int i = 0; i < 2; i++) {
                 assertThat(unsupported.readNow(buffer(10, true), 0)).isIn(DiskFile.WOULD_BLOCK, 10);
                 assertThat(file.readNow(buffer(7, true), 0)).isEqualTo(7);

@@ -11,12 +11,20 @@ import java.nio.file.Path;
 /** Evicts files from the Linux page cache. */
 final class PageCache {
     private static final int POSIX_FADV_DONTNEED = 4;
-    private static final MethodHandle OPEN = handle("open", FunctionDescriptor.of(
-            ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT), Linker.Option.firstVariadicArg(2));
-    private static final MethodHandle ADVISE = handle("posix_fadvise", FunctionDescriptor.of(
-            ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT));
-    private static final MethodHandle CLOSE = handle(
-            "close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+    private static final MethodHandle OPEN = handle(
+            "open",
+            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
+            Linker.Option.firstVariadicArg(2));
+    private static final MethodHandle ADVISE = handle(
+            "posix_fadvise",
+            FunctionDescriptor.of(
+                    ValueLayout.JAVA_INT,
+                    ValueLayout.JAVA_INT,
+                    ValueLayout.JAVA_LONG,
+                    ValueLayout.JAVA_LONG,
+                    ValueLayout.JAVA_INT));
+    private static final MethodHandle CLOSE =
+            handle("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
 
     private PageCache() {}
 
@@ -27,7 +35,8 @@ final class PageCache {
             int fd = (int) OPEN.invokeExact(name, 0);
             int error = (int) ADVISE.invokeExact(fd, 0L, 0L, POSIX_FADV_DONTNEED);
             int closed = (int) CLOSE.invokeExact(fd);
-            if (fd < 0 || error != 0 || closed != 0) throw new AssertionError("failed to evict " + path + " from the page cache");
+            if (fd < 0 || error != 0 || closed != 0)
+                throw new AssertionError("failed to evict " + path + " from the page cache");
         } catch (Error failed) {
             throw failed;
         } catch (Throwable failed) {

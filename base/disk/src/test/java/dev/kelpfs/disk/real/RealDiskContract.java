@@ -44,7 +44,9 @@ abstract class RealDiskContract extends DiskContract {
         Files.writeString(root.resolve("foreign"), "written externally");
         assertThat(content("foreign")).isEqualTo("written externally");
         assertThat(disk.modifiedEpochSeconds(root.resolve("file")))
-                .isEqualTo(Files.getLastModifiedTime(root.resolve("file")).toInstant().getEpochSecond());
+                .isEqualTo(Files.getLastModifiedTime(root.resolve("file"))
+                        .toInstant()
+                        .getEpochSecond());
     }
 
     @Test
@@ -52,13 +54,16 @@ abstract class RealDiskContract extends DiskContract {
         store("file", "content");
         disk.lock(root.resolve("lock"), "me").close();
         for (String name : List.of("file", "lock")) {
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(name)))).as(name).isEqualTo("rw-------");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(name))))
+                    .as(name)
+                    .isEqualTo("rw-------");
         }
 
         Path shared = Files.createFile(root.resolve("shared"));
         Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rw-r-----"));
         store("shared", "existing permissions are kept");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(shared))).isEqualTo("rw-r-----");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(shared)))
+                .isEqualTo("rw-r-----");
     }
 
     @Test
@@ -68,7 +73,9 @@ abstract class RealDiskContract extends DiskContract {
         try (DiskFile file = disk.open(relative.resolve("file"), Open.READ)) {
             assertThat(file.size()).isEqualTo(7);
         }
-        assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "non-ASCII file names need a UTF-8 locale (LC_ALL)");
+        assumeTrue(
+                "UTF-8".equals(System.getProperty("sun.jnu.encoding")),
+                "non-ASCII file names need a UTF-8 locale (LC_ALL)");
         store("Größe-海藻", "content");
         assertThat(disk.list(root)).containsExactly("Größe-海藻", "file");
         assertThat(root.resolve("Größe-海藻")).hasContent("content");
@@ -130,15 +137,20 @@ abstract class RealDiskContract extends DiskContract {
         store("file", "content");
         disk.createDirectories(root.resolve("directory"));
         DiskFile open = disk.open(root.resolve("file"), Open.READ);
-        assertThat(openBelowRoot()).containsExactly(root.resolve("file").toString()); // Proves that open files are detected.
+        assertThat(openBelowRoot())
+                .containsExactly(root.resolve("file").toString()); // Proves that open files are detected.
         open.close();
         for (int i = 0; i < 50; i++) {
             store("file", "content");
             disk.open(root.resolve("file"), Open.CREATE).close();
-            assertThatThrownBy(() -> disk.open(root.resolve("file"), Open.CREATE_NEW)).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> disk.open(root.resolve("missing"), Open.READ)).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> disk.open(root.resolve("directory"), Open.READ)).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> disk.open(root.resolve("directory"), Open.READ_WRITE)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> disk.open(root.resolve("file"), Open.CREATE_NEW))
+                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> disk.open(root.resolve("missing"), Open.READ))
+                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> disk.open(root.resolve("directory"), Open.READ))
+                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> disk.open(root.resolve("directory"), Open.READ_WRITE))
+                    .isInstanceOf(IOException.class);
             assertThatThrownBy(() -> disk.lock(root.resolve("directory"), "x")).isInstanceOf(IOException.class);
             try (DiskFile file = disk.open(root.resolve("file"), Open.READ)) {
                 assertThatThrownBy(() -> file.write(text("x"), 0)).isInstanceOf(RuntimeException.class);
@@ -164,18 +176,21 @@ abstract class RealDiskContract extends DiskContract {
             DiskFile own = disk.open(root.resolve("mine"), Open.READ_WRITE);
             CountDownLatch working = new CountDownLatch(3);
             try (ExecutorService pool = Executors.newFixedThreadPool(3)) {
-                List<Future<?>> workers = IntStream.range(0, 3).<Future<?>>mapToObj(i -> pool.submit(() -> {
-                    try {
-                        while (true) {
-                            if (i == 0) own.write(text("a".repeat(64)), 0);
-                            if (i == 1) assertThat(read(own, 0, 64, true)).isEqualTo("a".repeat(64));
-                            if (i == 2) assertThat(own.size()).isEqualTo(64);
-                            working.countDown();
-                        }
-                    } catch (ClosedChannelException closed) {
-                        return null;
-                    }
-                })).toList();
+                List<Future<?>> workers = IntStream.range(0, 3)
+                        .<Future<?>>mapToObj(i -> pool.submit(() -> {
+                            try {
+                                while (true) {
+                                    if (i == 0) own.write(text("a".repeat(64)), 0);
+                                    if (i == 1)
+                                        assertThat(read(own, 0, 64, true)).isEqualTo("a".repeat(64));
+                                    if (i == 2) assertThat(own.size()).isEqualTo(64);
+                                    working.countDown();
+                                }
+                            } catch (ClosedChannelException closed) {
+                                return null;
+                            }
+                        }))
+                        .toList();
                 working.await();
                 own.close();
                 try (DiskFile foreign = disk.open(root.resolve("foreign"), Open.READ_WRITE)) {
@@ -204,8 +219,10 @@ abstract class RealDiskContract extends DiskContract {
             holder.awaitLine(Pattern.compile("locked"), LIMIT);
             String text = "taker " + holder.pid();
             for (int i = 0; i < 2; i++) {
-                assertThatThrownBy(() -> disk.lock(lock, "us")).isInstanceOfSatisfying(
-                        LockHeldException.class, rejected -> assertThat(rejected.holder()).isEqualTo(text));
+                assertThatThrownBy(() -> disk.lock(lock, "us"))
+                        .isInstanceOfSatisfying(
+                                LockHeldException.class,
+                                rejected -> assertThat(rejected.holder()).isEqualTo(text));
             }
             assertThat(content("lock")).isEqualTo(text + "\n");
             holder.kill();
@@ -214,10 +231,19 @@ abstract class RealDiskContract extends DiskContract {
     }
 
     private ManagedProcess startLockHolder(Path lock) {
-        return ManagedProcess.start(ProcessPlan.of("taker", root, List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED", "-XX:+UseSerialGC", "-Xshare:auto", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), LockHolderProcess.class.getName(), lock.toString())));
+        return ManagedProcess.start(ProcessPlan.of(
+                "taker",
+                root,
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-XX:+UseSerialGC",
+                        "-Xshare:auto",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LockHolderProcess.class.getName(),
+                        lock.toString())));
     }
 
     @Test
@@ -229,7 +255,9 @@ abstract class RealDiskContract extends DiskContract {
             Files.createLink(root.resolve("hard"), root.resolve("lock"));
             for (String name : List.of("link", "hard", "directory/lock", "inner/../lock")) {
                 assertThatThrownBy(() -> disk.lock(root.resolve(name), "second"))
-                        .as(name).isInstanceOf(LockHeldException.class).hasMessageContaining("holder");
+                        .as(name)
+                        .isInstanceOf(LockHeldException.class)
+                        .hasMessageContaining("holder");
             }
             assertThat(held).isNotNull();
         }
@@ -253,7 +281,8 @@ abstract class RealDiskContract extends DiskContract {
         try (DiskFile full = disk.open(Path.of("/dev/full"), Open.READ_WRITE)) {
             for (boolean direct : List.of(true, false)) {
                 assertThatThrownBy(() -> full.write(buffer(10, direct), 0))
-                        .isInstanceOf(DiskFullException.class).hasMessageContaining("/dev/full");
+                        .isInstanceOf(DiskFullException.class)
+                        .hasMessageContaining("/dev/full");
             }
         }
     }
@@ -264,7 +293,8 @@ abstract class RealDiskContract extends DiskContract {
         assumeTrue(Files.isReadable(unmapped), "needs " + unmapped);
         try (DiskFile file = disk.open(unmapped, Open.READ)) {
             assertThatThrownBy(() -> file.read(buffer(10, true), 0))
-                    .isInstanceOf(DeviceErrorException.class).hasMessageContaining(unmapped.toString());
+                    .isInstanceOf(DeviceErrorException.class)
+                    .hasMessageContaining(unmapped.toString());
         }
     }
 
@@ -273,7 +303,8 @@ abstract class RealDiskContract extends DiskContract {
         store("file", "content");
         for (Open mode : Open.values()) {
             assertThatThrownBy(() -> disk.open(root.resolve("file/below"), mode))
-                    .isInstanceOf(IOException.class).isNotInstanceOf(NoSuchFileException.class)
+                    .isInstanceOf(IOException.class)
+                    .isNotInstanceOf(NoSuchFileException.class)
                     .hasMessageContaining("file/below");
         }
     }
@@ -281,7 +312,10 @@ abstract class RealDiskContract extends DiskContract {
     /** Returns the paths under the root that this process has open. */
     private List<String> openBelowRoot() throws IOException {
         try (Stream<Path> descriptors = Files.list(DESCRIPTORS)) {
-            return descriptors.map(RealDiskContract::target).filter(target -> target.startsWith(root.toString())).toList();
+            return descriptors
+                    .map(RealDiskContract::target)
+                    .filter(target -> target.startsWith(root.toString()))
+                    .toList();
         }
     }
 

@@ -39,8 +39,10 @@ final class MessageUpgrade extends ChannelInboundHandlerAdapter {
     /** Sends the upgrade request. */
     void begin(Channel channel, String peer) {
         channel.pipeline().addLast(this);
-        channel.writeAndFlush(ByteBufUtil.writeAscii(channel.alloc(), "OPTIONS / HTTP/1.1\r\nHost: " + peer
-                + "\r\nConnection: Upgrade\r\nUpgrade: " + protocol + "\r\n\r\n"));
+        channel.writeAndFlush(ByteBufUtil.writeAscii(
+                channel.alloc(),
+                "OPTIONS / HTTP/1.1\r\nHost: " + peer + "\r\nConnection: Upgrade\r\nUpgrade: " + protocol
+                        + "\r\n\r\n"));
         // The connection may have been closed before this handler was added.
         if (!channel.isActive()) onClosed();
     }
@@ -48,7 +50,8 @@ final class MessageUpgrade extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof HttpResponse head) {
-            accepted = head.decoderResult().isSuccess() && head.status().code() == SWITCHING
+            accepted = head.decoderResult().isSuccess()
+                    && head.status().code() == SWITCHING
                     && protocol.equals(head.headers().get(HttpHeaderNames.UPGRADE));
         }
         boolean last = message instanceof LastHttpContent;

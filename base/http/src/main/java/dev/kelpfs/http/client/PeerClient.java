@@ -38,7 +38,8 @@ public final class PeerClient implements AutoCloseable {
     public PeerClient(HttpRuntime runtime, Ticker ticker, String protocol, PeerHttpSettings outgoing) {
         this.outgoing = outgoing;
         Optional<TlsLayer> tls = outgoing.tls().map(TlsLayer::ofClient);
-        for (EventExecutor loop : runtime.loops()) loops.add(new EventLoopPeers((EventLoop) loop, runtime, ticker, protocol, tls));
+        for (EventExecutor loop : runtime.loops())
+            loops.add(new EventLoopPeers((EventLoop) loop, runtime, ticker, protocol, tls));
     }
 
     /** Returns the URL scheme that this client uses: {@code http://} or {@code https://}. */

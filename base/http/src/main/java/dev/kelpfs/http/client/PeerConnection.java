@@ -37,9 +37,11 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private @Nullable PeerExchange exchange;
     /** Index of the next request body piece to write, and the position within it. */
     private int nextPiece;
+
     private int nextByte;
     /** Completes when the part of the request written so far has been sent. */
     private @Nullable ChannelFuture sent;
+
     private boolean responding;
     private boolean skipping;
     private boolean keepAlive;
@@ -149,7 +151,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         pendingBytes = pending;
         Duration timeout = running.request().timeout();
         if (ticker.since(lastProgressNanos).compareTo(timeout) > 0) {
-            String what = pending > 0 ? "accepted no data" : responding ? "stopped sending its response" : "did not respond";
+            String what =
+                    pending > 0 ? "accepted no data" : responding ? "stopped sending its response" : "did not respond";
             fail(PeerFailure.TIMEOUT, what + " for " + timeout.toMillis() / 1e3 + " s");
         }
     }
@@ -162,7 +165,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         PeerExchange running = exchange;
-        if (running == null || !(message instanceof HttpObject part) || part.decoderResult().isFailure()) {
+        if (running == null
+                || !(message instanceof HttpObject part)
+                || part.decoderResult().isFailure()) {
             boolean malformed = running != null && message instanceof HttpObject;
             ReferenceCountUtil.release(message);
             if (malformed) fail(PeerFailure.BROKEN, "sent a malformed HTTP response");
@@ -201,7 +206,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             pool.startOnNew(running);
             return;
         }
-        if (running != null) fail(PeerFailure.BROKEN, "closed the connection " + (responding ? "in the middle of its response" : "without responding"));
+        if (running != null)
+            fail(
+                    PeerFailure.BROKEN,
+                    "closed the connection " + (responding ? "in the middle of its response" : "without responding"));
         pool.connectionClosed(this);
     }
 
@@ -209,7 +217,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         // Other failures, such as a reset, are handled by channelInactive, which follows.
         Throwable known = cause.getCause() instanceof SSLException error ? error : cause;
-        if (exchange != null && (known != cause || !(cause instanceof IOException))) fail(PeerFailure.BROKEN, "failed: " + known);
+        if (exchange != null && (known != cause || !(cause instanceof IOException)))
+            fail(PeerFailure.BROKEN, "failed: " + known);
         channel.close();
     }
 

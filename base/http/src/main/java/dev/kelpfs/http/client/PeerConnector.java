@@ -79,7 +79,8 @@ final class PeerConnector {
             List<InetSocketAddress> found = new ArrayList<>();
             String failure = "";
             try {
-                for (InetAddress address : InetAddress.getAllByName(host)) found.add(new InetSocketAddress(address, port));
+                for (InetAddress address : InetAddress.getAllByName(host))
+                    found.add(new InetSocketAddress(address, port));
             } catch (UnknownHostException unknown) {
                 failure = peer + ": cannot resolve host \"" + host + "\"";
             }
@@ -95,7 +96,10 @@ final class PeerConnector {
         });
     }
 
-    private void connect(List<InetSocketAddress> addresses, int index, Consumer<Channel> onConnected,
+    private void connect(
+            List<InetSocketAddress> addresses,
+            int index,
+            Consumer<Channel> onConnected,
             BiConsumer<PeerFailure, String> onFailure) {
         ChannelFuture attempt = bootstrap().connect(addresses.get(index));
         attempt.addListener(done -> {
@@ -105,9 +109,13 @@ final class PeerConnector {
             } else if (index + 1 < addresses.size()) {
                 connect(addresses, index + 1, onConnected, onFailure);
             } else if (done.cause() instanceof ConnectTimeoutException) {
-                onFailure.accept(PeerFailure.TIMEOUT, "connecting to " + peer + " timed out after " + CONNECT_MILLIS / 1e3 + " s");
+                onFailure.accept(
+                        PeerFailure.TIMEOUT,
+                        "connecting to " + peer + " timed out after " + CONNECT_MILLIS / 1e3 + " s");
             } else {
-                onFailure.accept(PeerFailure.REFUSED, peer + " is unreachable: " + done.cause().getMessage());
+                onFailure.accept(
+                        PeerFailure.REFUSED,
+                        peer + " is unreachable: " + done.cause().getMessage());
             }
         });
     }
@@ -125,8 +133,10 @@ final class PeerConnector {
                     @Override
                     protected void initChannel(Channel channel) {
                         tls.ifPresent(layer -> PeerHandshake.begin(channel, layer, peer));
-                        channel.pipeline().addLast(new HttpResponseDecoder(new HttpDecoderConfig()
-                                .setMaxInitialLineLength(MAX_LINE_BYTES).setMaxHeaderSize(MAX_HEAD_BYTES)));
+                        channel.pipeline()
+                                .addLast(new HttpResponseDecoder(new HttpDecoderConfig()
+                                        .setMaxInitialLineLength(MAX_LINE_BYTES)
+                                        .setMaxHeaderSize(MAX_HEAD_BYTES)));
                     }
                 });
     }

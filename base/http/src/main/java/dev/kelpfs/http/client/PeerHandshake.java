@@ -27,11 +27,13 @@ final class PeerHandshake extends ChannelInboundHandlerAdapter {
         String host = peer.substring(0, colon);
         boolean bracketed = host.startsWith("[") && host.endsWith("]");
         int port = Integer.parseInt(peer.substring(colon + 1));
-        tls.connect(channel, bracketed ? host.substring(1, host.length() - 1) : host, port).setHandshakeTimeoutMillis(TIMEOUT_MILLIS);
+        tls.connect(channel, bracketed ? host.substring(1, host.length() - 1) : host, port)
+                .setHandshakeTimeoutMillis(TIMEOUT_MILLIS);
     }
 
     /** Invokes one of the two callbacks on the loop when the handshake completes. */
-    static void await(Channel channel, String peer, Consumer<Channel> onConnected, BiConsumer<PeerFailure, String> onFailure) {
+    static void await(
+            Channel channel, String peer, Consumer<Channel> onConnected, BiConsumer<PeerFailure, String> onFailure) {
         PeerHandshake errorHandler = new PeerHandshake();
         channel.pipeline().addLast(errorHandler);
         channel.pipeline().get(SslHandler.class).handshakeFuture().addListener(done -> {
@@ -40,7 +42,10 @@ final class PeerHandshake extends ChannelInboundHandlerAdapter {
                 onConnected.accept(channel);
             } else {
                 channel.close();
-                onFailure.accept(PeerFailure.REFUSED, "TLS handshake with " + peer + " failed: " + done.cause().getMessage());
+                onFailure.accept(
+                        PeerFailure.REFUSED,
+                        "TLS handshake with " + peer + " failed: "
+                                + done.cause().getMessage());
             }
         });
     }

@@ -42,7 +42,10 @@ final class PeerMessageChannel extends MessageChannel {
      * @return whether it was sent
      */
     boolean sendMessage(Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
-        if (stalled || pending.size() >= MAX_PENDING || !channel().isActive() || !channel().isWritable()) return false;
+        if (stalled
+                || pending.size() >= MAX_PENDING
+                || !channel().isActive()
+                || !channel().isWritable()) return false;
         int id = ++lastId;
         send(id, message);
         usedAtNanos = ticker.nanos();
@@ -60,7 +63,8 @@ final class PeerMessageChannel extends MessageChannel {
     /** Checks the timeouts, failing overdue messages or closing an idle connection. */
     void checkTimeouts(Duration idleTimeout) {
         if (pending.isEmpty()) {
-            if (stalled || ticker.since(usedAtNanos).compareTo(idleTimeout) > 0) channel().close();
+            if (stalled || ticker.since(usedAtNanos).compareTo(idleTimeout) > 0)
+                channel().close();
             return;
         }
         List<PendingMessage> late = new ArrayList<>();
@@ -73,8 +77,8 @@ final class PeerMessageChannel extends MessageChannel {
         // Later messages may still complete in time, but no new ones are accepted.
         if (!late.isEmpty()) stalled = true;
         for (PendingMessage waiting : late) {
-            waiting.then.failed(PeerFailure.TIMEOUT,
-                    peer + " did not respond within " + waiting.timeout.toMillis() / 1e3 + " s");
+            waiting.then.failed(
+                    PeerFailure.TIMEOUT, peer + " did not respond within " + waiting.timeout.toMillis() / 1e3 + " s");
         }
     }
 
@@ -87,6 +91,7 @@ final class PeerMessageChannel extends MessageChannel {
         onClosed.run();
         List<PendingMessage> left = new ArrayList<>(pending.values());
         pending.clear();
-        for (PendingMessage waiting : left) waiting.then.failed(PeerFailure.BROKEN, peer + " closed the connection without responding");
+        for (PendingMessage waiting : left)
+            waiting.then.failed(PeerFailure.BROKEN, peer + " closed the connection without responding");
     }
 }

@@ -31,6 +31,7 @@ final class PeerMessages {
     private boolean closed;
     /** Start time and duration of the backoff before the next connection attempt. */
     private long backoffStartNanos;
+
     private Duration retryDelay = Duration.ZERO;
 
     PeerMessages(PeerConnector connector, String peer, String protocol) {
@@ -55,12 +56,15 @@ final class PeerMessages {
     private void open() {
         opening = true;
         backoffStartNanos = ticker.nanos();
-        connector.connect(channel -> {
-            upgrading = channel;
-            channel.config().setWriteBufferWaterMark(UNSENT_BYTES);
-            new MessageUpgrade(protocol, new PeerMessageChannel(peer, ticker, this::onClosed), this).begin(channel, peer);
-            if (closed) channel.close();
-        }, (kind, reason) -> unreachable());
+        connector.connect(
+                channel -> {
+                    upgrading = channel;
+                    channel.config().setWriteBufferWaterMark(UNSENT_BYTES);
+                    new MessageUpgrade(protocol, new PeerMessageChannel(peer, ticker, this::onClosed), this)
+                            .begin(channel, peer);
+                    if (closed) channel.close();
+                },
+                (kind, reason) -> unreachable());
     }
 
     void opened(PeerMessageChannel opened) {
@@ -98,7 +102,9 @@ final class PeerMessages {
     boolean checkIdle() {
         if (messageChannel != null) messageChannel.checkTimeouts(IDLE_TIMEOUT);
         if (upgrading != null && ticker.since(backoffStartNanos).compareTo(UPGRADE_TIMEOUT) > 0) upgrading.close();
-        return messageChannel != null || opening || ticker.since(backoffStartNanos).compareTo(retryDelay) <= 0;
+        return messageChannel != null
+                || opening
+                || ticker.since(backoffStartNanos).compareTo(retryDelay) <= 0;
     }
 
     void close() {

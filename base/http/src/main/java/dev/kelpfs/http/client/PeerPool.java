@@ -38,7 +38,9 @@ final class PeerPool {
     }
 
     void start(PeerExchange exchange) {
-        for (PeerConnection connectionFree = idle.pollLast(); connectionFree != null; connectionFree = idle.pollLast()) {
+        for (PeerConnection connectionFree = idle.pollLast();
+                connectionFree != null;
+                connectionFree = idle.pollLast()) {
             if (!connectionFree.isOpen()) continue;
             connectionFree.begin(exchange);
             return;
@@ -49,7 +51,9 @@ final class PeerPool {
     /** Starts an exchange on a new connection, or on the next one that becomes free. */
     void startOnNew(PeerExchange exchange) {
         if (waiting.size() >= MAX_WAITING) {
-            exchange.fail(PeerFailure.BUSY, exchange.request().peer() + " is backlogged: " + MAX_WAITING + " requests are queued for it");
+            exchange.fail(
+                    PeerFailure.BUSY,
+                    exchange.request().peer() + " is backlogged: " + MAX_WAITING + " requests are queued for it");
             return;
         }
         waiting.addLast(new QueuedExchange(exchange, connector.ticker().nanos()));
@@ -113,7 +117,10 @@ final class PeerPool {
             Duration timeout = first.exchange.request().timeout();
             if (connector.ticker().since(first.sinceNanos).compareTo(timeout) <= 0) break;
             waiting.removeFirst();
-            first.exchange.fail(PeerFailure.TIMEOUT, "no connection to " + first.exchange.request().peer() + " became available within " + timeout.toMillis() / 1e3 + " s");
+            first.exchange.fail(
+                    PeerFailure.TIMEOUT,
+                    "no connection to " + first.exchange.request().peer() + " became available within "
+                            + timeout.toMillis() / 1e3 + " s");
         }
         return !all.isEmpty() || !waiting.isEmpty() || connecting > 0;
     }

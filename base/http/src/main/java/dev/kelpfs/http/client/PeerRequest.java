@@ -29,10 +29,12 @@ public record PeerRequest(
         body = List.copyOf(body);
         if (headers.size() % 2 != 0) throw new IllegalArgumentException("headers must be alternating names and values");
         if (!timeout.isPositive()) throw new IllegalArgumentException("timeout must be positive, got " + timeout);
-        if (!target.startsWith("/")) throw new IllegalArgumentException("request target must start with a slash, got \"" + target + "\"");
+        if (!target.startsWith("/"))
+            throw new IllegalArgumentException("request target must start with a slash, got \"" + target + "\"");
         for (int i = 0; i < target.length(); i++) {
             if (target.charAt(i) <= ' ' || target.charAt(i) >= 0x7f) {
-                throw new IllegalArgumentException("request target must be printable ASCII without spaces, got \"" + target + "\"");
+                throw new IllegalArgumentException(
+                        "request target must be printable ASCII without spaces, got \"" + target + "\"");
             }
         }
     }
@@ -53,7 +55,10 @@ public record PeerRequest(
             throw new IllegalArgumentException("expected http://host:port/path, got \"" + url + "\"");
         }
         String path = uri.getRawPath() == null || uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
-        return of(HttpMethod.GET, uri.getRawAuthority(), uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery());
+        return of(
+                HttpMethod.GET,
+                uri.getRawAuthority(),
+                uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery());
     }
 
     /**

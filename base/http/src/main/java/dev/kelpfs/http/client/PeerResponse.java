@@ -71,7 +71,8 @@ public final class PeerResponse implements AutoCloseable {
                 if (headerFilter.test(header.getKey())) response.addHeader(header.getKey(), header.getValue());
             }
             boolean hasLength = contentLength != UNKNOWN_LENGTH;
-            if (HttpMethod.HEAD.equals(request.method())) return hasLength ? response.headLength(contentLength) : response;
+            if (HttpMethod.HEAD.equals(request.method()))
+                return hasLength ? response.headLength(contentLength) : response;
             if (contentLength == 0 || status == NO_CONTENT || status == NOT_MODIFIED) return response;
             transferred = true;
             return hasLength ? response.stream(contentLength, this::writeTo) : response.stream(this::writeTo);

@@ -13,7 +13,7 @@ final class StreamedExchange extends PeerExchange {
     private static final int WINDOW_BYTES = 256 << 10;
 
     private final CompletableFuture<PeerResponse> response = new CompletableFuture<>();
-    private final BodyQueue queue = new BodyQueue(WINDOW_BYTES, () -> { }, this::resumeReading);
+    private final BodyQueue queue = new BodyQueue(WINDOW_BYTES, () -> {}, this::resumeReading);
 
     /** Set before the response future completes, so that it is visible to the reader. */
     private volatile @Nullable PeerConnection connection;
@@ -38,9 +38,10 @@ final class StreamedExchange extends PeerExchange {
             throw new IllegalStateException("a request failed with an unexpected error", failed.getCause());
         } finally {
             // After an interrupt there is no reader, so close the response when it arrives.
-            if (!taken) response.whenComplete((late, failure) -> {
-                if (late != null) late.close();
-            });
+            if (!taken)
+                response.whenComplete((late, failure) -> {
+                    if (late != null) late.close();
+                });
         }
     }
 
@@ -51,8 +52,12 @@ final class StreamedExchange extends PeerExchange {
 
     @Override
     void head(HttpResponse head) {
-        response.complete(new PeerResponse(head.status().code(), head.headers(),
-                HttpUtil.getContentLength(head, PeerResponse.UNKNOWN_LENGTH), queue, this::close));
+        response.complete(new PeerResponse(
+                head.status().code(),
+                head.headers(),
+                HttpUtil.getContentLength(head, PeerResponse.UNKNOWN_LENGTH),
+                queue,
+                this::close));
     }
 
     @Override

@@ -20,9 +20,23 @@ public final class ContentSniffer {
 
     /** All signatures, in matching order. */
     private static final List<Signature> SIGNATURES = List.of(
-            html("<!DOCTYPE HTML"), html("<HTML"), html("<HEAD"), html("<SCRIPT"), html("<IFRAME"), html("<H1"), html("<DIV"),
-            html("<FONT"), html("<TABLE"), html("<A"), html("<STYLE"), html("<TITLE"), html("<B"), html("<BODY"), html("<BR"),
-            html("<P"), html("<!--"),
+            html("<!DOCTYPE HTML"),
+            html("<HTML"),
+            html("<HEAD"),
+            html("<SCRIPT"),
+            html("<IFRAME"),
+            html("<H1"),
+            html("<DIV"),
+            html("<FONT"),
+            html("<TABLE"),
+            html("<A"),
+            html("<STYLE"),
+            html("<TITLE"),
+            html("<B"),
+            html("<BODY"),
+            html("<BR"),
+            html("<P"),
+            html("<!--"),
             new Masked("FF FF FF FF FF", "3C 3F 78 6D 6C", true, "text/xml; charset=utf-8"),
             exact("25 50 44 46 2D", "application/pdf"),
             exact("25 21 50 53 2D 41 64 6F 62 65 2D", "application/postscript"),
@@ -34,16 +48,22 @@ public final class ContentSniffer {
             exact("42 4D", "image/bmp"),
             exact("47 49 46 38 37 61", "image/gif"),
             exact("47 49 46 38 39 61", "image/gif"),
-            new Masked("FF FF FF FF 00 00 00 00 FF FF FF FF FF FF", "52 49 46 46 00 00 00 00 57 45 42 50 56 50", false,
+            new Masked(
+                    "FF FF FF FF 00 00 00 00 FF FF FF FF FF FF",
+                    "52 49 46 46 00 00 00 00 57 45 42 50 56 50",
+                    false,
                     "image/webp"),
             exact("89 50 4E 47 0D 0A 1A 0A", "image/png"),
             exact("FF D8 FF", "image/jpeg"),
-            new Masked("FF FF FF FF 00 00 00 00 FF FF FF FF", "46 4F 52 4D 00 00 00 00 41 49 46 46", false, "audio/aiff"),
+            new Masked(
+                    "FF FF FF FF 00 00 00 00 FF FF FF FF", "46 4F 52 4D 00 00 00 00 41 49 46 46", false, "audio/aiff"),
             exact("49 44 33", "audio/mpeg"),
             exact("4F 67 67 53 00", "application/ogg"),
             exact("4D 54 68 64 00 00 00 06", "audio/midi"),
-            new Masked("FF FF FF FF 00 00 00 00 FF FF FF FF", "52 49 46 46 00 00 00 00 41 56 49 20", false, "video/avi"),
-            new Masked("FF FF FF FF 00 00 00 00 FF FF FF FF", "52 49 46 46 00 00 00 00 57 41 56 45", false, "audio/wave"),
+            new Masked(
+                    "FF FF FF FF 00 00 00 00 FF FF FF FF", "52 49 46 46 00 00 00 00 41 56 49 20", false, "video/avi"),
+            new Masked(
+                    "FF FF FF FF 00 00 00 00 FF FF FF FF", "52 49 46 46 00 00 00 00 57 41 56 45", false, "audio/wave"),
             new Mp4(),
             exact("1A 45 DF A3", "video/webm"),
             // 34 arbitrary bytes, then "LP".
@@ -68,8 +88,9 @@ public final class ContentSniffer {
     static {
         for (int first = 0; first < BY_FIRST_BYTE.length; first++) {
             byte b = (byte) first;
-            BY_FIRST_BYTE[first] =
-                    SIGNATURES.stream().filter(signature -> signature.mayStartWith(b)).toArray(Signature[]::new);
+            BY_FIRST_BYTE[first] = SIGNATURES.stream()
+                    .filter(signature -> signature.mayStartWith(b))
+                    .toArray(Signature[]::new);
         }
     }
 

@@ -85,7 +85,8 @@ final class ExtendedParameters {
     private static String bytesAsText(String value) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
-            if (c >= 0x80 && c <= 0xff) return new String(value.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+            if (c >= 0x80 && c <= 0xff)
+                return new String(value.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
         }
         return value;
     }

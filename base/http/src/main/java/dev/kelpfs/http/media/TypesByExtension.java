@@ -114,7 +114,8 @@ public final class TypesByExtension {
 
     private static void type(String type, String extensions) {
         for (String extension : extensions.split(" ")) {
-            if (TYPES.put(extension, type) != null) throw new IllegalStateException("duplicate media type for extension " + extension);
+            if (TYPES.put(extension, type) != null)
+                throw new IllegalStateException("duplicate media type for extension " + extension);
         }
     }
 }

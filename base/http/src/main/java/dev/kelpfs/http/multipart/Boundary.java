@@ -15,7 +15,8 @@ public record Boundary(String text) {
 
     public Boundary {
         if (text.isEmpty() || text.length() > MAX_LENGTH) {
-            throw new IllegalArgumentException("multipart boundary must be 1 to 70 characters long, got " + text.length());
+            throw new IllegalArgumentException(
+                    "multipart boundary must be 1 to 70 characters long, got " + text.length());
         }
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
@@ -29,7 +30,8 @@ public record Boundary(String text) {
      * validates it.
      */
     public static boolean isForm(String contentType) {
-        return contentType.contains(SUBTYPE) || contentType.toLowerCase(Locale.ROOT).contains(SUBTYPE);
+        return contentType.contains(SUBTYPE)
+                || contentType.toLowerCase(Locale.ROOT).contains(SUBTYPE);
     }
 
     /**

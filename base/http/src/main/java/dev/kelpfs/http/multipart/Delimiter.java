@@ -33,7 +33,9 @@ final class Delimiter {
     /** Returns the index of the first complete delimiter in {@code [from, limit)}, or -1. */
     int find(ByteBuffer window, int from, int limit) {
         int last = limit - bytes.length;
-        for (int at = carriageReturn(window, from, limit); at >= 0 && at <= last; at = carriageReturn(window, at + 1, limit)) {
+        for (int at = carriageReturn(window, from, limit);
+                at >= 0 && at <= last;
+                at = carriageReturn(window, at + 1, limit)) {
             if (matches(window, at, limit, 0)) return at;
         }
         return -1;

@@ -10,11 +10,12 @@ import java.util.Set;
  * send some along with their files. Stateless.
  */
 public final class FileFormRules {
-    private static final Set<String> PARAMETERS = Set.of(
-            "collection", "dataCenter", "fsync", "maxMB", "op", "replication", "saveInside", "ttl");
+    private static final Set<String> PARAMETERS =
+            Set.of("collection", "dataCenter", "fsync", "maxMB", "op", "replication", "saveInside", "ttl");
 
     /** Lower-case prefix of the request headers that are stored with a file. */
     private static final String METADATA = "seaweed-";
+
     private static final String LANGUAGE = "content-language";
 
     private FileFormRules() {}
@@ -27,7 +28,10 @@ public final class FileFormRules {
     public static void requireNoMetadata(PartHeaders part) {
         for (String name : part.names()) {
             if (!name.startsWith(METADATA) && !name.equals(LANGUAGE)) continue;
-            throw new HttpException(400, name + " has no effect as a form part header; send it as a request header (curl -H);" + " nothing was stored");
+            throw new HttpException(
+                    400,
+                    name + " has no effect as a form part header; send it as a request header (curl -H);"
+                            + " nothing was stored");
         }
     }
 
@@ -39,7 +43,8 @@ public final class FileFormRules {
     public static void requireOtherField(PartHeaders part) throws MultipartException {
         Optional<String> name = part.name().filter(PARAMETERS::contains);
         if (name.isEmpty()) return;
-        throw new MultipartException("form field " + name.get() + " only takes effect as a URL parameter (?" + name.get() + "=...); nothing was stored");
+        throw new MultipartException("form field " + name.get() + " only takes effect as a URL parameter (?"
+                + name.get() + "=...); nothing was stored");
     }
 
     /**
@@ -50,6 +55,8 @@ public final class FileFormRules {
     public static void requireNoFile(PartHeaders part) throws MultipartException {
         requireOtherField(part);
         if (part.fileName().isEmpty()) return;
-        throw new MultipartException("the form contains multiple files, but a file id holds only one; nothing was stored;" + " upload each file to a separate id");
+        throw new MultipartException(
+                "the form contains multiple files, but a file id holds only one; nothing was stored;"
+                        + " upload each file to a separate id");
     }
 }

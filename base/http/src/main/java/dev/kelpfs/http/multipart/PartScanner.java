@@ -23,7 +23,12 @@ final class PartScanner {
         boolean more(ByteBuffer window) throws IOException;
     }
 
-    private enum State { PREAMBLE, DATA, AFTER_DELIMITER, END }
+    private enum State {
+        PREAMBLE,
+        DATA,
+        AFTER_DELIMITER,
+        END
+    }
 
     private final Delimiter delimiter;
     private final MultipartLimits limits;
@@ -189,9 +194,10 @@ final class PartScanner {
         boolean more = refill.more(window);
         safeUntil -= before - window.position();
         if (!more) {
-            throw new MultipartException(state == State.PREAMBLE
-                    ? "the body has no parts: multipart boundary not found"
-                    : "the body ends in the middle of a part (unexpected EOF)");
+            throw new MultipartException(
+                    state == State.PREAMBLE
+                            ? "the body has no parts: multipart boundary not found"
+                            : "the body ends in the middle of a part (unexpected EOF)");
         }
     }
 }

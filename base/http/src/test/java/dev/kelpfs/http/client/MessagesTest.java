@@ -55,10 +55,13 @@ class MessagesTest {
     }
 
     private HttpServer server(MessageHandler handler) throws IOException {
-        return HttpServer.start(runtime, HttpServerOptions.on(
-                        List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
-                .withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofSeconds(30))),
-                Routes.builder().fallback(exchange -> exchange.upgradeToMessages(PROTOCOL, handler)).build());
+        return HttpServer.start(
+                runtime,
+                HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
+                        .withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofSeconds(30))),
+                Routes.builder()
+                        .fallback(exchange -> exchange.upgradeToMessages(PROTOCOL, handler))
+                        .build());
     }
 
     private static void echo(ByteBuf content, MessageHandler.Sender sender) {
@@ -88,7 +91,8 @@ class MessagesTest {
     }
 
     private boolean trySend(int port, String message, Duration timeout, PeerResponseCallback then) throws Exception {
-        return loop.submit(() -> client.sendMessage("127.0.0.1:" + port, out -> text(message, out), timeout, then)).get();
+        return loop.submit(() -> client.sendMessage("127.0.0.1:" + port, out -> text(message, out), timeout, then))
+                .get();
     }
 
     /** Sends a message as soon as the peer has agreed to accept messages. */
@@ -108,26 +112,31 @@ class MessagesTest {
             for (int round = 0; round < 5; round++) {
                 List<CompletableFuture<Boolean>> right = new ArrayList<>();
                 loop.submit(() -> {
-                    for (int i = 0; i < 1000; i++) {
-                        ByteBuf message = Unpooled.buffer().writeInt(i).writeBytes(filler, 0, i);
-                        CompletableFuture<Boolean> outcome = new CompletableFuture<>();
-                        right.add(outcome);
-                        boolean sent = client.sendMessage(peer, out -> out.writeBytes(message.duplicate()), LIMIT,
-                                new PeerResponseCallback() {
-                            @Override
-                            public void responded(ByteBuf content) {
-                                outcome.complete(content.equals(message));
-                            }
+                            for (int i = 0; i < 1000; i++) {
+                                ByteBuf message = Unpooled.buffer().writeInt(i).writeBytes(filler, 0, i);
+                                CompletableFuture<Boolean> outcome = new CompletableFuture<>();
+                                right.add(outcome);
+                                boolean sent = client.sendMessage(
+                                        peer,
+                                        out -> out.writeBytes(message.duplicate()),
+                                        LIMIT,
+                                        new PeerResponseCallback() {
+                                            @Override
+                                            public void responded(ByteBuf content) {
+                                                outcome.complete(content.equals(message));
+                                            }
 
-                            @Override
-                            public void failed(PeerFailure kind, String reason) {
-                                outcome.complete(false);
+                                            @Override
+                                            public void failed(PeerFailure kind, String reason) {
+                                                outcome.complete(false);
+                                            }
+                                        });
+                                if (!sent) outcome.complete(false);
                             }
-                        });
-                        if (!sent) outcome.complete(false);
-                    }
-                }).get();
-                for (CompletableFuture<Boolean> one : right) assertThat(one.get(60, TimeUnit.SECONDS)).isTrue();
+                        })
+                        .get();
+                for (CompletableFuture<Boolean> one : right)
+                    assertThat(one.get(60, TimeUnit.SECONDS)).isTrue();
             }
         }
     }
@@ -136,10 +145,11 @@ class MessagesTest {
     void slowResponseDoesNotBlockOthersAndDrainsOnClose() throws Exception {
         CompletableFuture<Void> gate = new CompletableFuture<>();
         HttpServer server = server((content, sender) -> {
-            if (content.toString(StandardCharsets.UTF_8).equals("slow")) sender.offload(() -> {
-                gate.join();
-                sender.respond(out -> text("at last", out));
-            });
+            if (content.toString(StandardCharsets.UTF_8).equals("slow"))
+                sender.offload(() -> {
+                    gate.join();
+                    sender.respond(out -> text("at last", out));
+                });
             else echo(content, sender);
         });
         Outcome slow = sendEventually(server.port(), "slow", LIMIT);
@@ -157,12 +167,15 @@ class MessagesTest {
         List<MessageHandler.Sender> senders = Collections.synchronizedList(new ArrayList<>());
         try (HttpServer server = server((_, sender) -> senders.add(sender))) {
             List<Outcome> all = new ArrayList<>(List.of(sendEventually(server.port(), "x", LIMIT)));
-            for (Outcome next = new Outcome(); trySend(server.port(), "x", LIMIT, next); next = new Outcome()) all.add(next);
+            for (Outcome next = new Outcome(); trySend(server.port(), "x", LIMIT, next); next = new Outcome())
+                all.add(next);
             assertThat(all).hasSize(1024);
             Await.until("all messages arrive", LIMIT, () -> senders.size() == all.size());
             for (MessageHandler.Sender sender : senders) sender.respond(out -> text("y", out));
             for (Outcome one : all) assertThat(one.text()).isEqualTo("y");
-            assertThat(trySend(server.port(), "x", LIMIT, new Outcome())).as("there is capacity again").isTrue();
+            assertThat(trySend(server.port(), "x", LIMIT, new Outcome()))
+                    .as("there is capacity again")
+                    .isTrue();
             Await.until("the message arrives", LIMIT, () -> senders.size() == all.size() + 1);
             senders.getLast().respond(out -> text("y", out));
         }
@@ -193,13 +206,21 @@ class MessagesTest {
     @Test
     void probesUnsupportedServerOnce() throws Exception {
         AtomicInteger requests = new AtomicInteger();
-        try (HttpServer server = HttpServer.start(runtime, HttpServerOptions.on(
-                List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))), Routes.builder().fallback(exchange -> {
-                    requests.incrementAndGet();
-                    exchange.respond(Response.of(200).body("what?"));
-                }).build())) {
-            Await.until("the server receives the upgrade request", LIMIT, () -> trySend(server.port(), "x", LIMIT, new Outcome()) || requests.get() > 0);
-            for (int i = 0; i < 100; i++) assertThat(trySend(server.port(), "x", LIMIT, new Outcome())).isFalse();
+        try (HttpServer server = HttpServer.start(
+                runtime,
+                HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
+                Routes.builder()
+                        .fallback(exchange -> {
+                            requests.incrementAndGet();
+                            exchange.respond(Response.of(200).body("what?"));
+                        })
+                        .build())) {
+            Await.until(
+                    "the server receives the upgrade request",
+                    LIMIT,
+                    () -> trySend(server.port(), "x", LIMIT, new Outcome()) || requests.get() > 0);
+            for (int i = 0; i < 100; i++)
+                assertThat(trySend(server.port(), "x", LIMIT, new Outcome())).isFalse();
             assertThat(requests).hasValue(1);
         }
     }
@@ -215,8 +236,10 @@ class MessagesTest {
                 try (Socket socket = listener.accept()) {
                     DataInputStream in = new DataInputStream(socket.getInputStream());
                     DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-                    for (int last = 0; last != ('\r' << 24 | '\n' << 16 | '\r' << 8 | '\n'); ) last = last << 8 | in.readUnsignedByte();
-                    out.write(("HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: " + PROTOCOL + "\r\n\r\n")
+                    for (int last = 0; last != ('\r' << 24 | '\n' << 16 | '\r' << 8 | '\n'); )
+                        last = last << 8 | in.readUnsignedByte();
+                    out.write(("HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: " + PROTOCOL
+                                    + "\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
                     peer.serve(in, out);
                 } catch (IOException gone) {
@@ -242,7 +265,9 @@ class MessagesTest {
                 if (!first) in.read();
             });
             int port = listener.getLocalPort();
-            assertThat(sendEventually(port, "abc", LIMIT).text()).startsWith("BROKEN 127.0.0.1:" + port).contains("closed");
+            assertThat(sendEventually(port, "abc", LIMIT).text())
+                    .startsWith("BROKEN 127.0.0.1:" + port)
+                    .contains("closed");
             assertThat(sendEventually(port, "abc", LIMIT).text()).isEqualTo("abc");
         }
     }
@@ -292,11 +317,14 @@ class MessagesTest {
                 try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
                     DataOutputStream out = new DataOutputStream(socket.getOutputStream());
                     out.write("OPTIONS / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                    assertThat(new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII)).endsWith("101");
+                    assertThat(new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII))
+                            .endsWith("101");
                     out.writeInt(length);
                     out.writeInt(1);
                     out.flush();
-                    assertThat(socket.getInputStream().readAllBytes()).asString(StandardCharsets.US_ASCII).endsWith("\r\n\r\n");
+                    assertThat(socket.getInputStream().readAllBytes())
+                            .asString(StandardCharsets.US_ASCII)
+                            .endsWith("\r\n\r\n");
                 }
             }
             assertThat(sendEventually(server.port(), "x", LIMIT).text()).isEqualTo("x");

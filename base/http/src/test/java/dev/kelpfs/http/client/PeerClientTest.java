@@ -54,18 +54,24 @@ class PeerClientTest {
     }
 
     private HttpServer server(Routes.Builder routes, Duration idle) throws IOException {
-        return HttpServer.start(runtime, HttpServerOptions.on(
-                List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
-                .withTimeouts(HttpTimeouts.defaults().withIdle(idle).withDrain(Duration.ofMillis(200))), routes.build());
+        return HttpServer.start(
+                runtime,
+                HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
+                        .withTimeouts(HttpTimeouts.defaults().withIdle(idle).withDrain(Duration.ofMillis(200))),
+                routes.build());
     }
 
     /** Echoes the request and records the connections. */
     private HttpServer echo() throws IOException {
-        return server(Routes.builder().fallback(EventLoopHandler.blocking(request -> {
-            connections.add(request.remoteAddress().getPort());
-            byte[] body = readAll(request.body());
-            return Response.of(201).header("X-Sent", request.header("X-Sent").orElse("")).body(body);
-        })), Duration.ofSeconds(30));
+        return server(
+                Routes.builder().fallback(EventLoopHandler.blocking(request -> {
+                    connections.add(request.remoteAddress().getPort());
+                    byte[] body = readAll(request.body());
+                    return Response.of(201)
+                            .header("X-Sent", request.header("X-Sent").orElse(""))
+                            .body(body);
+                })),
+                Duration.ofSeconds(30));
     }
 
     private static byte[] readAll(BodyReader body) throws IOException {
@@ -83,7 +89,8 @@ class PeerClientTest {
     }
 
     private static PeerRequest with(PeerRequest request, List<ByteBuf> body) {
-        return new PeerRequest(request.method(), request.peer(), request.target(), request.headers(), body, request.timeout());
+        return new PeerRequest(
+                request.method(), request.peer(), request.target(), request.headers(), body, request.timeout());
     }
 
     private PeerOutcome send(PeerRequest request) throws Exception {
@@ -97,7 +104,8 @@ class PeerClientTest {
         try (HttpServer server = echo()) {
             for (int i = 0; i < 50; i++) {
                 ByteBuf body = Unpooled.copiedBuffer("number " + i, StandardCharsets.US_ASCII);
-                PeerOutcome outcome = send(with(to(server.port(), HttpMethod.POST, "/a?b=c").header("X-Sent", "v" + i), List.of(body)));
+                PeerOutcome outcome = send(
+                        with(to(server.port(), HttpMethod.POST, "/a?b=c").header("X-Sent", "v" + i), List.of(body)));
                 assertThat(outcome).isInstanceOfSatisfying(PeerOutcome.Responded.class, response -> {
                     assertThat(response.status()).isEqualTo(201);
                     assertThat(response.headers().get("x-sent")).startsWith("v");
@@ -128,13 +136,17 @@ class PeerClientTest {
     void slowReaderAppliesBackpressure() throws Exception {
         byte[] content = new Seed(2).bytes(MIB);
         List<Integer> written = Collections.synchronizedList(new ArrayList<>());
-        HttpServer server = server(Routes.builder().fallback(EventLoopHandler.blocking(_ -> Response.of(200).stream(sink -> {
-            for (int i = 0; i < 64; i++) {
-                sink.write(ByteBuffer.wrap(content));
-                written.add(i);
-            }
-        }))), Duration.ofSeconds(30));
-        try (server; PeerResponse response = client.open(to(server.port(), HttpMethod.GET, "/x"))) {
+        HttpServer server = server(
+                Routes.builder()
+                        .fallback(EventLoopHandler.blocking(_ -> Response.of(200).stream(sink -> {
+                            for (int i = 0; i < 64; i++) {
+                                sink.write(ByteBuffer.wrap(content));
+                                written.add(i);
+                            }
+                        }))),
+                Duration.ofSeconds(30));
+        try (server;
+                PeerResponse response = client.open(to(server.port(), HttpMethod.GET, "/x"))) {
             assertThat(response.contentLength()).isEqualTo(PeerResponse.UNKNOWN_LENGTH);
             ByteBuffer first = ByteBuffer.allocate(100);
             response.body().read(first);
@@ -152,8 +164,9 @@ class PeerClientTest {
                 for (int i = 0; i < 2; i++) {
                     try (Socket socket = listener.accept()) {
                         readHead(socket);
-                        socket.getOutputStream().write(
-                                ("HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\n" + i).getBytes(StandardCharsets.US_ASCII));
+                        socket.getOutputStream()
+                                .write(("HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\n" + i)
+                                        .getBytes(StandardCharsets.US_ASCII));
                         if (i == 0) readHead(socket);
                     } catch (IOException gone) {
                         return;
@@ -185,14 +198,19 @@ class PeerClientTest {
     @Test
     void timeoutNamesUnresponsivePeer() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
-            PeerRequest request = to(silent.getLocalPort(), HttpMethod.GET, "/x").withTimeout(Duration.ofMillis(300));
+            PeerRequest request =
+                    to(silent.getLocalPort(), HttpMethod.GET, "/x").withTimeout(Duration.ofMillis(300));
             assertThat(send(request)).isInstanceOfSatisfying(PeerOutcome.Failed.class, failed -> {
                 assertThat(failed.kind()).isEqualTo(PeerFailure.TIMEOUT);
-                assertThat(failed.reason()).contains("127.0.0.1:" + silent.getLocalPort()).contains("did not respond");
+                assertThat(failed.reason())
+                        .contains("127.0.0.1:" + silent.getLocalPort())
+                        .contains("did not respond");
             });
             ByteBuf large = Unpooled.wrappedBuffer(new byte[32 * MIB]);
-            assertThat(send(with(request, List.of(large)))).isInstanceOfSatisfying(
-                    PeerOutcome.Failed.class, failed -> assertThat(failed.reason()).contains("accepted no data"));
+            assertThat(send(with(request, List.of(large))))
+                    .isInstanceOfSatisfying(
+                            PeerOutcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("accepted no data"));
             assertThat(large.refCnt()).isEqualTo(1);
         }
     }
@@ -200,10 +218,11 @@ class PeerClientTest {
     @Test
     void reportsUnreachableOrInvalidPeer() throws Exception {
         for (String peer : List.of("127.0.0.1:1", "no.such.name.invalid:80", "nonsense", "127.0.0.1:99999")) {
-            assertThat(send(PeerRequest.of(HttpMethod.GET, peer, "/"))).isInstanceOfSatisfying(PeerOutcome.Failed.class, failed -> {
-                assertThat(failed.kind()).isEqualTo(PeerFailure.REFUSED);
-                assertThat(failed.reason()).contains(peer);
-            });
+            assertThat(send(PeerRequest.of(HttpMethod.GET, peer, "/")))
+                    .isInstanceOfSatisfying(PeerOutcome.Failed.class, failed -> {
+                        assertThat(failed.kind()).isEqualTo(PeerFailure.REFUSED);
+                        assertThat(failed.reason()).contains(peer);
+                    });
         }
     }
 
@@ -221,14 +240,17 @@ class PeerClientTest {
             Thread.ofVirtual().start(() -> {
                 try (Socket socket = listener.accept()) {
                     readHead(socket);
-                    socket.getOutputStream().write(
-                            "HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\nabc".getBytes(StandardCharsets.US_ASCII));
+                    socket.getOutputStream()
+                            .write("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\nabc"
+                                    .getBytes(StandardCharsets.US_ASCII));
                 } catch (IOException gone) {
                     assertThat(gone).hasMessage("closed");
                 }
             });
             try (PeerResponse response = client.open(to(listener.getLocalPort(), HttpMethod.GET, "/x"))) {
-                assertThatThrownBy(() -> readAll(response.body())).isInstanceOf(PeerException.class).hasMessageContaining("closed");
+                assertThatThrownBy(() -> readAll(response.body()))
+                        .isInstanceOf(PeerException.class)
+                        .hasMessageContaining("closed");
             }
         }
     }
@@ -244,32 +266,42 @@ class PeerClientTest {
                     assertThat(gone).hasMessage("closed");
                 }
             });
-            assertThat(send(to(listener.getLocalPort(), HttpMethod.GET, "/x"))).isInstanceOfSatisfying(
-                    PeerOutcome.Failed.class, failed -> assertThat(failed.reason()).contains("malformed HTTP response"));
+            assertThat(send(to(listener.getLocalPort(), HttpMethod.GET, "/x")))
+                    .isInstanceOfSatisfying(
+                            PeerOutcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("malformed HTTP response"));
         }
     }
 
     @Test
     void limitsBufferedResponseSize() throws Exception {
-        try (HttpServer server = server(Routes.builder()
-                .fallback(EventLoopHandler.blocking(_ -> Response.of(200).body(new byte[MIB]))), Duration.ofSeconds(30))) {
-            assertThat(send(to(server.port(), HttpMethod.GET, "/x"))).isInstanceOfSatisfying(
-                    PeerOutcome.Failed.class, failed -> assertThat(failed.reason()).contains("response larger than"));
+        try (HttpServer server = server(
+                Routes.builder()
+                        .fallback(
+                                EventLoopHandler.blocking(_ -> Response.of(200).body(new byte[MIB]))),
+                Duration.ofSeconds(30))) {
+            assertThat(send(to(server.port(), HttpMethod.GET, "/x")))
+                    .isInstanceOfSatisfying(
+                            PeerOutcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("response larger than"));
         }
     }
 
     @Test
     void preventsHeaderAndRequestInjection() throws Exception {
         CompletableFuture<Request> seen = new CompletableFuture<>();
-        try (HttpServer server = server(Routes.builder().fallback(exchange -> {
-            seen.complete(exchange.request());
-            exchange.respond(Response.of(200));
-        }), Duration.ofSeconds(30))) {
+        try (HttpServer server = server(
+                Routes.builder().fallback(exchange -> {
+                    seen.complete(exchange.request());
+                    exchange.respond(Response.of(200));
+                }),
+                Duration.ofSeconds(30))) {
             send(to(server.port(), HttpMethod.GET, "/x").header("X-A", "b\r\nX-C: d"));
             assertThat(seen.get().headers().get("X-A")).isEqualTo("b  X-C: d");
             assertThat(seen.get().headers().contains("X-C")).isFalse();
         }
-        assertThatThrownBy(() -> PeerRequest.of(HttpMethod.GET, "a:1", "/x HTTP/1.1\r\n")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> PeerRequest.of(HttpMethod.GET, "a:1", "/x HTTP/1.1\r\n"))
+                .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> PeerRequest.of(HttpMethod.GET, "a:1", "/x").header("A: b", "c"))
                 .isInstanceOf(IllegalArgumentException.class);
     }

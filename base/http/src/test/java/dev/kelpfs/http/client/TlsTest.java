@@ -62,7 +62,8 @@ class TlsTest {
 
     TlsTest() {
         TestAuthority.Issued server = AUTHORITY.issue("volume1");
-        files.putAll(Map.of("ca.crt", AUTHORITY.certificate(), "server.crt", server.certificate(), "server.key", server.key()));
+        files.putAll(Map.of(
+                "ca.crt", AUTHORITY.certificate(), "server.crt", server.certificate(), "server.key", server.key()));
         set("https.volume.cert", "server.crt");
         set("https.volume.key", "server.key");
         set("https.client.enabled", "true");
@@ -83,13 +84,17 @@ class TlsTest {
     }
 
     private HttpServer serve(Routes.Builder routes) throws Exception {
-        return HttpServer.start(runtime, HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
-                .withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofMillis(200)))
-                .withTls(tls().server("volume").http()), routes.build());
+        return HttpServer.start(
+                runtime,
+                HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
+                        .withTimeouts(HttpTimeouts.defaults().withDrain(Duration.ofMillis(200)))
+                        .withTls(tls().server("volume").http()),
+                routes.build());
     }
 
     private HttpServer echo() throws Exception {
-        return serve(Routes.builder().fallback(EventLoopHandler.blocking(request -> Response.of(200).body(readAll(request.body())))));
+        return serve(Routes.builder()
+                .fallback(EventLoopHandler.blocking(request -> Response.of(200).body(readAll(request.body())))));
     }
 
     private PeerClient client(PeerHttpSettings outgoing) {
@@ -143,10 +148,16 @@ class TlsTest {
             return Response.of(200).body(checksum(readAll(request.body())));
         })));
         PeerRequest request = to(server, HttpMethod.POST);
-        PeerRequest large = new PeerRequest(request.method(), request.peer(), request.target(), List.of(),
-                List.of(content.slice(0, 10), content.slice(10, 60 * MIB), content.slice(10 + 60 * MIB, 4 * MIB - 10)), LIMIT);
+        PeerRequest large = new PeerRequest(
+                request.method(),
+                request.peer(),
+                request.target(),
+                List.of(),
+                List.of(content.slice(0, 10), content.slice(10, 60 * MIB), content.slice(10 + 60 * MIB, 4 * MIB - 10)),
+                LIMIT);
         CompletableFuture<PeerOutcome> outcome = new CompletableFuture<>();
-        try (server; PeerClient client = client(tls().outgoingHttp())) {
+        try (server;
+                PeerClient client = client(tls().outgoingHttp())) {
             client.send(large, outcome::complete);
             started.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
             Await.until("encryption stalls", LIMIT, () -> {
@@ -155,8 +166,10 @@ class TlsTest {
             });
             assertThat(buffered.get()).as("buffers on both sides").isLessThan(32L * MIB);
             reads.countDown();
-            assertThat(outcome.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isInstanceOfSatisfying(
-                    PeerOutcome.Responded.class, response -> assertThat(response.text()).isEqualTo(checksum(content.array())));
+            assertThat(outcome.get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                    .isInstanceOfSatisfying(
+                            PeerOutcome.Responded.class,
+                            response -> assertThat(response.text()).isEqualTo(checksum(content.array())));
         } finally {
             reads.countDown();
         }
@@ -170,10 +183,11 @@ class TlsTest {
 
     @Test
     void sendsMessagesOverTls() throws Exception {
-        HttpServer server = serve(Routes.builder().fallback(exchange -> exchange.upgradeToMessages(PROTOCOL, (content, sender) -> {
-            String text = content.toString(StandardCharsets.UTF_8);
-            sender.respond(out -> out.writeCharSequence(text + " too", StandardCharsets.UTF_8));
-        })));
+        HttpServer server = serve(Routes.builder()
+                .fallback(exchange -> exchange.upgradeToMessages(PROTOCOL, (content, sender) -> {
+                    String text = content.toString(StandardCharsets.UTF_8);
+                    sender.respond(out -> out.writeCharSequence(text + " too", StandardCharsets.UTF_8));
+                })));
         EventLoop loop = (EventLoop) runtime.loops().iterator().next();
         CompletableFuture<String> response = new CompletableFuture<>();
         PeerResponseCallback callback = new PeerResponseCallback() {
@@ -187,28 +201,42 @@ class TlsTest {
                 response.complete(reason);
             }
         };
-        try (server; PeerClient client = client(tls().outgoingHttp())) {
-            Await.until("the peer accepts messages", LIMIT, () -> loop.submit(() -> client.sendMessage("127.0.0.1:" + server.port(),
-                    out -> out.writeCharSequence("me", StandardCharsets.UTF_8), LIMIT, callback)).get());
+        try (server;
+                PeerClient client = client(tls().outgoingHttp())) {
+            Await.until(
+                    "the peer accepts messages",
+                    LIMIT,
+                    () -> loop.submit(() -> client.sendMessage(
+                                    "127.0.0.1:" + server.port(),
+                                    out -> out.writeCharSequence("me", StandardCharsets.UTF_8),
+                                    LIMIT,
+                                    callback))
+                            .get());
             assertThat(response.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("me too");
         }
     }
 
     @Test
     void disablesSendfile() throws Exception {
-        HttpServer server = serve(Routes.builder().fallback(EventLoopHandler.blocking(_ -> Response.of(200).stream(1, sink ->
-                sink.write(ByteBuffer.wrap(new byte[] {(byte) (sink.acceptsFiles() ? 'y' : 'n')}))))));
-        try (server; PeerClient client = client(tls().outgoingHttp()); PeerResponse response = client.open(to(server, HttpMethod.GET))) {
+        HttpServer server = serve(Routes.builder()
+                .fallback(EventLoopHandler.blocking(_ -> Response.of(200).stream(
+                        1,
+                        sink -> sink.write(ByteBuffer.wrap(new byte[] {(byte) (sink.acceptsFiles() ? 'y' : 'n')}))))));
+        try (server;
+                PeerClient client = client(tls().outgoingHttp());
+                PeerResponse response = client.open(to(server, HttpMethod.GET))) {
             assertThat(readAll(response.body())).isEqualTo(new byte[] {'n'});
         }
     }
 
     @Test
     void plaintextClientGetsClearError() throws Exception {
-        try (HttpServer server = echo(); PeerClient client = client(PeerHttpSettings.PLAIN);
+        try (HttpServer server = echo();
+                PeerClient client = client(PeerHttpSettings.PLAIN);
                 PeerResponse response = client.open(to(server, HttpMethod.GET))) {
             assertThat(response.status()).isEqualTo(400);
-            assertThat(new String(readAll(response.body()), StandardCharsets.UTF_8)).contains("only accepts HTTPS");
+            assertThat(new String(readAll(response.body()), StandardCharsets.UTF_8))
+                    .contains("only accepts HTTPS");
         }
     }
 
@@ -219,10 +247,12 @@ class TlsTest {
         try (HttpServer server = echo()) {
             try (PeerClient client = client(tls().outgoingHttp())) {
                 assertThatThrownBy(() -> client.open(to(server, HttpMethod.GET)))
-                        .isInstanceOf(PeerException.class).hasMessageContaining("TLS handshake with");
+                        .isInstanceOf(PeerException.class)
+                        .hasMessageContaining("TLS handshake with");
             }
             set("https.client.insecure_skip_verify", "true");
-            try (PeerClient client = client(tls().outgoingHttp()); PeerResponse response = client.open(to(server, HttpMethod.GET))) {
+            try (PeerClient client = client(tls().outgoingHttp());
+                    PeerResponse response = client.open(to(server, HttpMethod.GET))) {
                 assertThat(response.status()).isEqualTo(200);
             }
         }
@@ -235,11 +265,13 @@ class TlsTest {
         set("https.volume.ca", "ca.crt");
         try (HttpServer server = echo()) {
             try (PeerClient client = client(tls().outgoingHttp())) {
-                assertThatThrownBy(() -> client.open(to(server, HttpMethod.GET))).isInstanceOf(PeerException.class);
+                assertThatThrownBy(() -> client.open(to(server, HttpMethod.GET)))
+                        .isInstanceOf(PeerException.class);
             }
             set("https.client.cert", "client.crt");
             set("https.client.key", "client.key");
-            try (PeerClient client = client(tls().outgoingHttp()); PeerResponse response = client.open(to(server, HttpMethod.GET))) {
+            try (PeerClient client = client(tls().outgoingHttp());
+                    PeerResponse response = client.open(to(server, HttpMethod.GET))) {
                 assertThat(response.status()).isEqualTo(200);
             }
             try (HttpClient client = tls().outgoingHttp().client().build()) {
@@ -256,13 +288,21 @@ class TlsTest {
     @Test
     void deliversFullResponseBeforeClose() throws Exception {
         byte[] content = new Seed(4).bytes(3 * MIB);
-        HttpServer server =
-                serve(Routes.builder().fallback(exchange -> exchange.respond(Response.of(200).body(content).closeConnection())));
+        HttpServer server = serve(Routes.builder()
+                .fallback(exchange ->
+                        exchange.respond(Response.of(200).body(content).closeConnection())));
         PeerRequest request = to(server, HttpMethod.POST);
         // The server lingers because the rest of the body is unread.
-        PeerRequest unwanted = new PeerRequest(request.method(), request.peer(), request.target(), List.of(),
-                List.of(Unpooled.wrappedBuffer(new byte[2 * MIB])), LIMIT);
-        try (server; PeerClient client = client(tls().outgoingHttp()); PeerResponse response = client.open(unwanted)) {
+        PeerRequest unwanted = new PeerRequest(
+                request.method(),
+                request.peer(),
+                request.target(),
+                List.of(),
+                List.of(Unpooled.wrappedBuffer(new byte[2 * MIB])),
+                LIMIT);
+        try (server;
+                PeerClient client = client(tls().outgoingHttp());
+                PeerResponse response = client.open(unwanted)) {
             assertThat(readAll(response.body())).isEqualTo(content);
         }
     }

@@ -20,29 +20,58 @@ class MediaTest {
         assertThat(MediaType.parse("Text/Plain")).isEqualTo(new MediaType("text/plain", Map.of()));
         assertThat(MediaType.parse(" a/b ; X = \"q;\\\"\" ;y=z; "))
                 .isEqualTo(new MediaType("a/b", Map.of("x", "q;\"", "y", "z")));
-        assertThat(MediaType.parse("attachment; filename=\"a.txt\"").parameter("filename")).contains("a.txt");
-        assertThat(MediaType.parse("inline; filename=\"x\"; filename*=UTF-8''%e2%82%ac%20y").parameter("filename"))
+        assertThat(MediaType.parse("attachment; filename=\"a.txt\"").parameter("filename"))
+                .contains("a.txt");
+        assertThat(MediaType.parse("inline; filename=\"x\"; filename*=UTF-8''%e2%82%ac%20y")
+                        .parameter("filename"))
                 .contains("\u20ac y");
-        assertThat(MediaType.parse("inline; filename*=iso-8859-1'en'%e4").parameter("filename")).contains("\u00e4");
-        assertThat(MediaType.parse("inline; filename*=koi8-r''%e4").parameter("filename")).isEmpty();
-        assertThat(MediaType.parse("inline; name*0=\"one \"; name*1*=%c3%a4; name*2=!").parameter("name"))
+        assertThat(MediaType.parse("inline; filename*=iso-8859-1'en'%e4").parameter("filename"))
+                .contains("\u00e4");
+        assertThat(MediaType.parse("inline; filename*=koi8-r''%e4").parameter("filename"))
+                .isEmpty();
+        assertThat(MediaType.parse("inline; name*0=\"one \"; name*1*=%c3%a4; name*2=!")
+                        .parameter("name"))
                 .contains("one \u00e4!");
-        assertThat(MediaType.parse("inline; name*0*=utf-8''%c3%a4; name*1=b").parameter("name")).contains("\u00e4b");
+        assertThat(MediaType.parse("inline; name*0*=utf-8''%c3%a4; name*1=b").parameter("name"))
+                .contains("\u00e4b");
     }
 
     @Test
     void rejectsMalformedMediaTypes() {
-        for (String bad : List.of("", ";a=b", "text/", "/plain", "a/b/c", "text plain", "text/plain; charset", "text/plain; =x",
-                "multipart/form-data; boundary=", "a/b; c=\"d", "a/b; c=d e", "a/b; c=d; c=e", "a/b;;", "a/b; c=\"\r\n\"")) {
+        for (String bad : List.of(
+                "",
+                ";a=b",
+                "text/",
+                "/plain",
+                "a/b/c",
+                "text plain",
+                "text/plain; charset",
+                "text/plain; =x",
+                "multipart/form-data; boundary=",
+                "a/b; c=\"d",
+                "a/b; c=d e",
+                "a/b; c=d; c=e",
+                "a/b;;",
+                "a/b; c=\"\r\n\"")) {
             assertThatThrownBy(() -> MediaType.parse(bad)).as(bad).isInstanceOf(MalformedMediaTypeException.class);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"a.txt,text/plain; charset=utf-8", "a.TXT,text/plain; charset=utf-8", "a.tar.gz,application/gzip",
-        "a.jpeg,image/jpeg", "a.mjs,application/javascript", "a.c++,text/x-c++; charset=utf-8",
+    @CsvSource({
+        "a.txt,text/plain; charset=utf-8",
+        "a.TXT,text/plain; charset=utf-8",
+        "a.tar.gz,application/gzip",
+        "a.jpeg,image/jpeg",
+        "a.mjs,application/javascript",
+        "a.c++,text/x-c++; charset=utf-8",
         ".gitignore,text/plain; charset=utf-8",
-        "a.xhtml,application/xhtml+xml", "a.bin,application/octet-stream", "a.unknown,", "a,", "a.,"})
+        "a.xhtml,application/xhtml+xml",
+        "a.bin,application/octet-stream",
+        "a.unknown,",
+        "a,",
+        "a.,"
+    })
     void mapsExtensionsToTypes(String name, String type) {
         assertThat(TypesByExtension.ofName(name).orElse(null)).isEqualTo(type);
     }
@@ -84,11 +113,16 @@ class MediaTest {
         "68656C6C6F1B5B,text/plain; charset=utf-8",
         "68656C6C6F01,application/octet-stream",
         "C3A4C3B6,text/plain; charset=utf-8",
-        "'',text/plain; charset=utf-8"})
+        "'',text/plain; charset=utf-8"
+    })
     void sniffsTypeFromContent(String hex, String type) {
         byte[] head = HexFormat.of().parseHex(hex.replace(" ", ""));
         assertThat(ContentSniffer.sniff(head)).isEqualTo(type);
-        ByteBuffer buffer = ByteBuffer.allocateDirect(head.length + 3).position(3).put(head).flip().position(3);
+        ByteBuffer buffer = ByteBuffer.allocateDirect(head.length + 3)
+                .position(3)
+                .put(head)
+                .flip()
+                .position(3);
         assertThat(ContentSniffer.sniff(buffer)).isEqualTo(type);
         assertThat(buffer.position()).isEqualTo(3);
     }
@@ -101,6 +135,7 @@ class MediaTest {
         assertThat(ContentSniffer.sniff(head)).isEqualTo("text/plain; charset=utf-8");
         head[ContentSniffer.BYTES - 1] = 0;
         assertThat(ContentSniffer.sniff(head)).isEqualTo("application/octet-stream");
-        assertThat(ContentSniffer.sniff(" <b>".getBytes(StandardCharsets.US_ASCII))).isEqualTo("text/html; charset=utf-8");
+        assertThat(ContentSniffer.sniff(" <b>".getBytes(StandardCharsets.US_ASCII)))
+                .isEqualTo("text/html; charset=utf-8");
     }
 }

@@ -40,18 +40,25 @@ class MultipartTest {
     @Test
     void detectsEveryTruncation() throws Exception {
         RandomGenerator random = Seed.announced("MultipartTest").random();
-        byte[] body = body(List.of(new Expected("a", bytes("first\r\n--Xb")), new Expected("b", bytes("second"))), random);
+        byte[] body =
+                body(List.of(new Expected("a", bytes("first\r\n--Xb")), new Expected("b", bytes("second"))), random);
         int end = new String(body, StandardCharsets.ISO_8859_1).lastIndexOf("--XbX--") + "--XbX--".length();
         for (int length = 0; length < end; length++) {
             byte[] cut = Arrays.copyOf(body, length);
-            assertThatThrownBy(() -> streamed(cut, random)).as("truncated at %d", cut.length).isInstanceOf(MultipartException.class);
-            assertThatThrownBy(() -> sliced(cut)).as("truncated at %d", cut.length).isInstanceOf(MultipartException.class);
+            assertThatThrownBy(() -> streamed(cut, random))
+                    .as("truncated at %d", cut.length)
+                    .isInstanceOf(MultipartException.class);
+            assertThatThrownBy(() -> sliced(cut))
+                    .as("truncated at %d", cut.length)
+                    .isInstanceOf(MultipartException.class);
         }
     }
 
     @Test
     void slicesAreNotCopied() throws Exception {
-        ByteBuf body = Unpooled.directBuffer().writeBytes(bytes("skip--XbX\r\nA: b\r\n\r\ndata\r\n--XbX--")).skipBytes(4);
+        ByteBuf body = Unpooled.directBuffer()
+                .writeBytes(bytes("skip--XbX\r\nA: b\r\n\r\ndata\r\n--XbX--"))
+                .skipBytes(4);
         MultipartParts parts = new MultipartParts(body, BOUNDARY, MultipartLimits.defaults());
         MultipartParts.Part part = parts.next().orElseThrow();
         assertThat(part.data().toString(StandardCharsets.US_ASCII)).isEqualTo("data");
@@ -64,8 +71,9 @@ class MultipartTest {
 
     @Test
     void parsesPartHeaders() throws Exception {
-        PartHeaders headers = headersOf("content-disposition: form-data; name=\"file\"; filename=\"C:\\dir\\a b.txt\"\r\n"
-                + "Content-Type: text/plain\r\nContent-Encoding: gzip\r\nContent-MD5: abc=\r\nX-Folded: one\r\n two\r\n");
+        PartHeaders headers = headersOf(
+                "content-disposition: form-data; name=\"file\"; filename=\"C:\\dir\\a b.txt\"\r\n"
+                        + "Content-Type: text/plain\r\nContent-Encoding: gzip\r\nContent-MD5: abc=\r\nX-Folded: one\r\n two\r\n");
         assertThat(headers.name()).contains("file");
         assertThat(headers.fileName()).contains("a b.txt");
         assertThat(headers.contentType()).contains("text/plain");
@@ -73,11 +81,17 @@ class MultipartTest {
         assertThat(headers.contentMd5()).contains("abc=");
         assertThat(headers.first("x-folded")).contains("one two");
         assertThat(headersOf("").fileName()).isEmpty();
-        assertThat(headersOf("Content-Disposition: form-data; filename=\"\"\r\n").fileName()).isEmpty();
-        assertThat(headersOf("Content-Disposition: form-data; filename=\"a/b/\"\r\n").fileName()).contains("b");
-        assertThat(headersOf("Content-Disposition: form-data; filename*=utf-8''%C3%A4.txt\r\n").fileName())
+        assertThat(headersOf("Content-Disposition: form-data; filename=\"\"\r\n")
+                        .fileName())
+                .isEmpty();
+        assertThat(headersOf("Content-Disposition: form-data; filename=\"a/b/\"\r\n")
+                        .fileName())
+                .contains("b");
+        assertThat(headersOf("Content-Disposition: form-data; filename*=utf-8''%C3%A4.txt\r\n")
+                        .fileName())
                 .contains("\u00e4.txt");
-        assertThat(headersOf("Content-Disposition: form-data; filename=\"\u00c3\u00a4.txt\"\r\n").fileName())
+        assertThat(headersOf("Content-Disposition: form-data; filename=\"\u00c3\u00a4.txt\"\r\n")
+                        .fileName())
                 .contains("\u00e4.txt");
         assertThat(headersOf("Content-Disposition: ;;;\r\n").fileName()).isEmpty();
     }
@@ -86,13 +100,16 @@ class MultipartTest {
     void enforcesLimits() {
         String parts = "--XbX\r\n\r\n\r\n".repeat(4) + "--XbX--";
         assertThatThrownBy(() -> {
-            ByteBuf body = Unpooled.wrappedBuffer(bytes(parts));
-            MultipartParts three = new MultipartParts(body, BOUNDARY, new MultipartLimits(3, 100));
-            while (three.next().isPresent()) { }
-        }).hasMessageContaining("more than 3 parts");
-        for (String header : List.of("A: " + "b".repeat(200) + "\r\n", "A: b\r\n".repeat(50), "A: " + "b".repeat(200_000))) {
+                    ByteBuf body = Unpooled.wrappedBuffer(bytes(parts));
+                    MultipartParts three = new MultipartParts(body, BOUNDARY, new MultipartLimits(3, 100));
+                    while (three.next().isPresent()) {}
+                })
+                .hasMessageContaining("more than 3 parts");
+        for (String header :
+                List.of("A: " + "b".repeat(200) + "\r\n", "A: b\r\n".repeat(50), "A: " + "b".repeat(200_000))) {
             assertThatThrownBy(() -> new MultipartReader(
-                                    new Pieces(bytes("--XbX\r\n" + header + "\r\ndata\r\n--XbX--"), new Seed(1).random()),
+                                    new Pieces(
+                                            bytes("--XbX\r\n" + header + "\r\ndata\r\n--XbX--"), new Seed(1).random()),
                                     BOUNDARY,
                                     new MultipartLimits(3, 100))
                             .nextPart())
@@ -102,19 +119,31 @@ class MultipartTest {
 
     @Test
     void rejectsMalformedBodies() {
-        for (String body : List.of("", "no boundary at all", "--XbXmore\r\n\r\n", "--XbX-\r\n\r\na",
+        for (String body : List.of(
+                "",
+                "no boundary at all",
+                "--XbXmore\r\n\r\n",
+                "--XbX-\r\n\r\na",
                 "--XbX\r\nno colon\r\n\r\ndata\r\n--XbX--",
-                "--XbX\r\n: no name\r\n\r\ndata\r\n--XbX--", "--XbX junk\r\n\r\ndata\r\n--XbX--")) {
+                "--XbX\r\n: no name\r\n\r\ndata\r\n--XbX--",
+                "--XbX junk\r\n\r\ndata\r\n--XbX--")) {
             assertThatThrownBy(() -> sliced(bytes(body))).as(body).isInstanceOf(MultipartException.class);
         }
     }
 
     @Test
     void parsesBoundaryFromContentType() throws Exception {
-        assertThat(Boundary.ofContentType("multipart/form-data; boundary=\"a b\"").text()).isEqualTo("a b");
-        assertThat(Boundary.ofContentType("Multipart/Form-Data;boundary=abc;charset=x").text()).isEqualTo("abc");
+        assertThat(Boundary.ofContentType("multipart/form-data; boundary=\"a b\"")
+                        .text())
+                .isEqualTo("a b");
+        assertThat(Boundary.ofContentType("Multipart/Form-Data;boundary=abc;charset=x")
+                        .text())
+                .isEqualTo("abc");
         assertThatThrownBy(() -> Boundary.ofContentType("multipart/form-data")).hasMessageContaining("boundary");
-        for (String bad : List.of("", "multipart/mixed; boundary=a", "multipart/form-data; boundary=",
+        for (String bad : List.of(
+                "",
+                "multipart/mixed; boundary=a",
+                "multipart/form-data; boundary=",
                 "multipart/form-data; boundary=\"\"",
                 "multipart/form-data; boundary=" + "a".repeat(71))) {
             assertThatThrownBy(() -> Boundary.ofContentType(bad)).as(bad).isInstanceOf(MultipartException.class);
@@ -122,8 +151,10 @@ class MultipartTest {
     }
 
     private static void assertSame(List<Expected> expected, List<Expected> actual) {
-        assertThat(actual.stream().map(Expected::name)).isEqualTo(expected.stream().map(Expected::name).toList());
-        for (int i = 0; i < expected.size(); i++) assertThat(actual.get(i).data()).isEqualTo(expected.get(i).data());
+        assertThat(actual.stream().map(Expected::name))
+                .isEqualTo(expected.stream().map(Expected::name).toList());
+        for (int i = 0; i < expected.size(); i++)
+            assertThat(actual.get(i).data()).isEqualTo(expected.get(i).data());
     }
 
     /** Returns random content with many sequences that look like the start of a delimiter. */
@@ -142,7 +173,8 @@ class MultipartTest {
         if (random.nextInt(4) == 0) out.writeBytes(bytes("a preamble\r\n"));
         for (int i = 0; i < parts.size(); i++) {
             String padding = random.nextInt(4) == 0 ? " \t" : "";
-            String disposition = "Content-Disposition: form-data; name=\"" + parts.get(i).name() + "\"";
+            String disposition =
+                    "Content-Disposition: form-data; name=\"" + parts.get(i).name() + "\"";
             out.writeBytes(bytes("--XbX" + padding + "\r\n" + disposition + "\r\n\r\n"));
             out.writeBytes(parts.get(i).data());
             // An empty part may omit the line break before the delimiter.

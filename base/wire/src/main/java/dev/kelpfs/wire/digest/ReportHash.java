@@ -24,7 +24,8 @@ public final class ReportHash {
 
     /** Returns the hash of a volume report. */
     public static long of(VolumeInformationMessage volume) {
-        ByteBuffer fields = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN)
+        ByteBuffer fields = ByteBuffer.allocate(BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(volume.getId())
                 .putLong(volume.getSize())
                 .putLong(capped(volume.getFileCount()))
@@ -37,7 +38,8 @@ public final class ReportHash {
                 .putInt(volume.getDiskId())
                 .put((byte) (volume.getReadOnly() ? 1 : 0));
         long hash = XxHash64.of(fields.array());
-        ByteBuffer modified = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(volume.getModifiedAtSecond());
+        ByteBuffer modified =
+                ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(volume.getModifiedAtSecond());
         hash = fold(hash, XxHash64.of(modified.array()));
         hash = fold(hash, hash(volume.getCollection()));
         hash = fold(hash, hash(volume.getDiskType()));

@@ -21,7 +21,8 @@ class XxHash64Test {
     @Test
     void hashesSubrange() {
         byte[] padded = "..Nobody inspects the spammish repetition.".getBytes(StandardCharsets.US_ASCII);
-        assertThat(XxHash64.of(padded, 2, padded.length - 3, 0)).isEqualTo(hash("Nobody inspects the spammish repetition"));
+        assertThat(XxHash64.of(padded, 2, padded.length - 3, 0))
+                .isEqualTo(hash("Nobody inspects the spammish repetition"));
     }
 
     private static long hash(String text) {

@@ -61,23 +61,32 @@ public final class AutomaticAdmission {
      * @return a response with the rejection reason, or with none if the master is now a member
      */
     public JoinResponse admit(RaftLog log, MasterMember newcomer, List<ServerAddress> itsPeers) {
-        if (!(log.leadership() instanceof Leadership.Leading)) return reject("this master is not the leader; send the request to the leader");
+        if (!(log.leadership() instanceof Leadership.Leading))
+            return reject("this master is not the leader; send the request to the leader");
         if (!lock.tryLock()) return reject("another master is being added; waiting for that change to finish");
         try {
             List<MasterMember> before = log.members();
             if (before.contains(newcomer)) return JoinResponse.getDefaultInstance();
             List<MasterMember> after = new ArrayList<>(before);
-            Optional<MasterMember> predecessor = before.stream().filter(member -> member.address().isSameServer(newcomer.address()))
+            Optional<MasterMember> predecessor = before.stream()
+                    .filter(member -> member.address().isSameServer(newcomer.address()))
                     .findFirst();
-            if (predecessor.isEmpty() && !isAllowed(log, newcomer.address(), itsPeers)) return rejectUntilAdded(log, newcomer.address());
+            if (predecessor.isEmpty() && !isAllowed(log, newcomer.address(), itsPeers))
+                return rejectUntilAdded(log, newcomer.address());
             predecessor.ifPresent(after::remove);
             after.add(newcomer);
-            LOG.info("Adding master {}{}", newcomer, predecessor.map(old -> " to replace " + old).orElse(""));
+            LOG.info(
+                    "Adding master {}{}",
+                    newcomer,
+                    predecessor.map(old -> " to replace " + old).orElse(""));
             log.membership().change(before, after);
             LOG.info("Members are {}", after);
             if (after.size() % 2 == 0) {
-                LOG.warn("{} masters tolerate the loss of {}, no more than {} would; add another master",
-                        after.size(), after.size() / 2 - 1, after.size() - 1);
+                LOG.warn(
+                        "{} masters tolerate the loss of {}, no more than {} would; add another master",
+                        after.size(),
+                        after.size() / 2 - 1,
+                        after.size() - 1);
             }
             loggedRejections.remove(newcomer.address().http());
             return JoinResponse.getDefaultInstance();
@@ -90,7 +99,8 @@ public final class AutomaticAdmission {
     }
 
     private boolean isAllowed(RaftLog log, ServerAddress newcomer, List<ServerAddress> itsPeers) {
-        List<ServerAddress> members = log.members().stream().map(MasterMember::address).toList();
+        List<ServerAddress> members =
+                log.members().stream().map(MasterMember::address).toList();
         boolean named = peers.stream().anyMatch(newcomer::isSameServer)
                 || (peers.size() == 1 && listsWholeCluster(newcomer, itsPeers, members));
         return (named && !log.read(state -> state.isRemoved(newcomer))) || allowed.contains(newcomer.http());
@@ -101,18 +111,29 @@ public final class AutomaticAdmission {
      *
      * @param itsPeers the masters in its {@code -peers}
      */
-    public static boolean listsWholeCluster(ServerAddress newcomer, List<ServerAddress> itsPeers, List<ServerAddress> members) {
-        return itsPeers.size() >= MIN_MASTERS && itsPeers.stream().anyMatch(newcomer::isSameServer)
+    public static boolean listsWholeCluster(
+            ServerAddress newcomer, List<ServerAddress> itsPeers, List<ServerAddress> members) {
+        return itsPeers.size() >= MIN_MASTERS
+                && itsPeers.stream().anyMatch(newcomer::isSameServer)
                 && members.stream().allMatch(member -> itsPeers.stream().anyMatch(member::isSameServer));
     }
 
     private JoinResponse rejectUntilAdded(RaftLog log, ServerAddress newcomer) {
         boolean wasRemoved = log.read(state -> state.isRemoved(newcomer));
         String reason = newcomer.http()
-                + (wasRemoved ? " was removed and is no longer a member:" : " is neither a member nor listed in the leader's -peers:")
-                + (wasRemoved ? " cluster " : " cluster ") + log.read(MasterState::clusterId) + " has members " + log.members().stream().map(member -> member.address().http()).toList() + " and leader " + log.self().address().http() + ". To admit this master, run cluster.raft.add -id=" + newcomer.http() + " in weed shell; otherwise stop it";
-        if (loggedRejections.size() < MAX_LOGGED && loggedRejections.add(newcomer.http())) LOG.warn("A master requested to join: {}", reason);
-        return JoinResponse.newBuilder().setRefusal(reason).setNeedsAPerson(true).build();
+                + (wasRemoved
+                        ? " was removed and is no longer a member:"
+                        : " is neither a member nor listed in the leader's -peers:")
+                + (wasRemoved ? " cluster " : " cluster ") + log.read(MasterState::clusterId) + " has members "
+                + log.members().stream().map(member -> member.address().http()).toList() + " and leader "
+                + log.self().address().http() + ". To admit this master, run cluster.raft.add -id=" + newcomer.http()
+                + " in weed shell; otherwise stop it";
+        if (loggedRejections.size() < MAX_LOGGED && loggedRejections.add(newcomer.http()))
+            LOG.warn("A master requested to join: {}", reason);
+        return JoinResponse.newBuilder()
+                .setRefusal(reason)
+                .setNeedsAPerson(true)
+                .build();
     }
 
     private static JoinResponse reject(String reason) {

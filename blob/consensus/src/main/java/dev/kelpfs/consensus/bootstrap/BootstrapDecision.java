@@ -31,13 +31,23 @@ public final class BootstrapDecision {
      * @param endorsement the bootstrap attempt that it endorses, possibly its own, or empty if none
      */
     record MasterStatus(
-            MasterMember self, List<ServerAddress> peers, Optional<KnownCluster> cluster, String seaweedClusterId, long seaweedVolumeId,
-            boolean bootstrap, Optional<Endorsement> endorsement) {
+            MasterMember self,
+            List<ServerAddress> peers,
+            Optional<KnownCluster> cluster,
+            String seaweedClusterId,
+            long seaweedVolumeId,
+            boolean bootstrap,
+            Optional<Endorsement> endorsement) {
         @Override
         public boolean equals(Object other) {
-            return other instanceof MasterStatus that && self.equals(that.self) && peers.equals(that.peers) && cluster.equals(that.cluster)
-                    && seaweedClusterId.equals(that.seaweedClusterId) && seaweedVolumeId == that.seaweedVolumeId
-                    && bootstrap == that.bootstrap && endorsement.equals(that.endorsement);
+            return other instanceof MasterStatus that
+                    && self.equals(that.self)
+                    && peers.equals(that.peers)
+                    && cluster.equals(that.cluster)
+                    && seaweedClusterId.equals(that.seaweedClusterId)
+                    && seaweedVolumeId == that.seaweedVolumeId
+                    && bootstrap == that.bootstrap
+                    && endorsement.equals(that.endorsement);
         }
 
         @Override
@@ -55,9 +65,16 @@ public final class BootstrapDecision {
 
         /** Returns the status after creating the given cluster, before a leader is elected. */
         MasterStatus founding(StoredIdentity.Cluster founded) {
-            KnownCluster known = new KnownCluster(founded.group(), founded.clusterId(), founded.founders(), Optional.empty(), 0);
+            KnownCluster known =
+                    new KnownCluster(founded.group(), founded.clusterId(), founded.founders(), Optional.empty(), 0);
             return new MasterStatus(
-                    self, peers, Optional.of(known), seaweedClusterId, founded.seaweedVolumeId(), bootstrap, Optional.empty());
+                    self,
+                    peers,
+                    Optional.of(known),
+                    seaweedClusterId,
+                    founded.seaweedVolumeId(),
+                    bootstrap,
+                    Optional.empty());
         }
     }
 
@@ -66,7 +83,8 @@ public final class BootstrapDecision {
      *
      * @param leader the leader, or empty if that master knows of none
      */
-    record KnownCluster(UUID group, String clusterId, List<MasterMember> members, Optional<ServerAddress> leader, long term) {}
+    record KnownCluster(
+            UUID group, String clusterId, List<MasterMember> members, Optional<ServerAddress> leader, long term) {}
 
     /** The next step for a master without a cluster. */
     sealed interface Step {
@@ -107,11 +125,14 @@ public final class BootstrapDecision {
      * @param term the highest term known to this master; a leader from an earlier term may be stale
      */
     static boolean isRemoved(MasterMember self, UUID group, long term, Collection<MasterStatus> responses) {
-        return responses.stream().anyMatch(response -> response.cluster()
-                .filter(known -> known.group().equals(group) && known.term() >= term)
-                .filter(known -> known.leader().filter(response.self().address()::isSameServer).isPresent())
-                .filter(known -> !known.members().contains(self))
-                .isPresent());
+        return responses.stream()
+                .anyMatch(response -> response.cluster()
+                        .filter(known -> known.group().equals(group) && known.term() >= term)
+                        .filter(known -> known.leader()
+                                .filter(response.self().address()::isSameServer)
+                                .isPresent())
+                        .filter(known -> !known.members().contains(self))
+                        .isPresent());
     }
 
     /**
@@ -120,8 +141,12 @@ public final class BootstrapDecision {
      */
     static List<String> foreignMasters(UUID group, Map<ServerAddress, MasterStatus> responses) {
         return responses.entrySet().stream()
-                .filter(response -> response.getValue().cluster().filter(known -> !known.group().equals(group)).isPresent())
-                .map(response -> response.getKey().http() + " (cluster " + response.getValue().cluster().orElseThrow().clusterId() + ")")
+                .filter(response -> response.getValue()
+                        .cluster()
+                        .filter(known -> !known.group().equals(group))
+                        .isPresent())
+                .map(response -> response.getKey().http() + " (cluster "
+                        + response.getValue().cluster().orElseThrow().clusterId() + ")")
                 .sorted()
                 .toList();
     }
@@ -129,36 +154,57 @@ public final class BootstrapDecision {
     static Step next(MasterStatus self, Map<ServerAddress, MasterStatus> responses) {
         Optional<MasterStatus> newest = responses.values().stream()
                 .filter(response -> response.cluster().isPresent())
-                .max(Comparator.comparing((MasterStatus response) -> response.cluster().orElseThrow().leader().isPresent())
-                        .thenComparingLong(response -> response.cluster().orElseThrow().term()));
-        if (newest.isPresent()) return join(self, responses, newest.get().cluster().orElseThrow(), newest.get().seaweedVolumeId());
+                .max(Comparator.comparing((MasterStatus response) ->
+                                response.cluster().orElseThrow().leader().isPresent())
+                        .thenComparingLong(
+                                response -> response.cluster().orElseThrow().term()));
+        if (newest.isPresent())
+            return join(
+                    self,
+                    responses,
+                    newest.get().cluster().orElseThrow(),
+                    newest.get().seaweedVolumeId());
         return new BootstrapRule(self, responses).next();
     }
 
-    private static Step join(MasterStatus self, Map<ServerAddress, MasterStatus> responses, KnownCluster known, long seaweedVolumeId) {
+    private static Step join(
+            MasterStatus self, Map<ServerAddress, MasterStatus> responses, KnownCluster known, long seaweedVolumeId) {
         if (known.members().contains(self.self())) {
             return new Step.Belong(known.group(), known.members(), known.clusterId(), seaweedVolumeId);
         }
-        List<String> members = known.members().stream().map(member -> member.address().http()).toList();
+        List<String> members =
+                known.members().stream().map(member -> member.address().http()).toList();
         if (known.group().equals(NO_CONSENSUS)) {
             ServerAddress single = known.members().getFirst().address();
             if (AutomaticAdmission.listsWholeCluster(self.self().address(), self.peers(), List.of(single))) {
                 // Two masters tolerate no failure, so the third must be up before the second joins.
-                List<String> missing = self.peers().stream().filter(peer -> !peer.isSameServer(self.self().address()))
-                        .filter(peer -> responses.keySet().stream().noneMatch(peer::isSameServer)).map(ServerAddress::http).toList();
-                return missing.isEmpty() ? new Step.RequestExpansion(single) : new Step.Wait(members + " is the only master of cluster " + known.clusterId() + ", which will expand to " + names(self.peers()) + " once all of them respond; missing " + missing);
+                List<String> missing = self.peers().stream()
+                        .filter(peer -> !peer.isSameServer(self.self().address()))
+                        .filter(peer -> responses.keySet().stream().noneMatch(peer::isSameServer))
+                        .map(ServerAddress::http)
+                        .toList();
+                return missing.isEmpty()
+                        ? new Step.RequestExpansion(single)
+                        : new Step.Wait(members + " is the only master of cluster " + known.clusterId()
+                                + ", which will expand to " + names(self.peers())
+                                + " once all of them respond; missing " + missing);
             }
-            return new Step.Wait(members + " is the only master of cluster " + known.clusterId() + "; " + joinInstructions(self.self().address()));
+            return new Step.Wait(members + " is the only master of cluster " + known.clusterId() + "; "
+                    + joinInstructions(self.self().address()));
         }
         if (known.leader().isEmpty()) {
-            return new Step.Wait("cluster " + known.clusterId() + " exists but has no known leader; this master has no state and cannot vote. Waiting for a" + " majority of " + members);
+            return new Step.Wait("cluster " + known.clusterId()
+                    + " exists but has no known leader; this master has no state and cannot vote. Waiting for a"
+                    + " majority of " + members);
         }
         return new Step.RequestJoin(known.group(), known.leader().get());
     }
 
     /** Returns instructions for adding a master to a single-master cluster. */
     public static String joinInstructions(ServerAddress newcomer) {
-        return "run cluster.raft.add -id=" + newcomer.http() + " in weed shell, or restart it with -peers listing both masters, so that it admits " + newcomer.http();
+        return "run cluster.raft.add -id=" + newcomer.http()
+                + " in weed shell, or restart it with -peers listing both masters, so that it admits "
+                + newcomer.http();
     }
 
     /**
@@ -168,15 +214,24 @@ public final class BootstrapDecision {
      * @param known the latest responses from the other masters
      */
     static boolean endorses(MasterStatus self, Collection<MasterStatus> known, MasterStatus founder) {
-        boolean proposes = founder.endorsement().filter(given -> given.founder().equals(founder.self())).isPresent();
+        boolean proposes = founder.endorsement()
+                .filter(given -> given.founder().equals(founder.self()))
+                .isPresent();
         boolean isOther = !founder.self().address().isSameServer(self.self().address());
-        boolean sameList = names(self.peers()).equals(names(founder.peers())) && self.peers().stream().anyMatch(
-                founder.self().address()::isSameServer);
-        boolean sameOrigin = self.seaweedClusterId().isEmpty() || founder.seaweedClusterId().isEmpty()
+        boolean sameList = names(self.peers()).equals(names(founder.peers()))
+                && self.peers().stream().anyMatch(founder.self().address()::isSameServer);
+        boolean sameOrigin = self.seaweedClusterId().isEmpty()
+                || founder.seaweedClusterId().isEmpty()
                 || self.seaweedClusterId().equals(founder.seaweedClusterId());
-        boolean noCluster = self.cluster().isEmpty() && founder.cluster().isEmpty()
+        boolean noCluster = self.cluster().isEmpty()
+                && founder.cluster().isEmpty()
                 && known.stream().allMatch(other -> other.cluster().isEmpty());
-        return proposes && isOther && sameList && sameOrigin && noCluster && self.endorsement().isEmpty();
+        return proposes
+                && isOther
+                && sameList
+                && sameOrigin
+                && noCluster
+                && self.endorsement().isEmpty();
     }
 
     private static List<String> names(List<ServerAddress> addresses) {

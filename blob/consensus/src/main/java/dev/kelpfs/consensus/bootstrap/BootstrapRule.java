@@ -30,6 +30,7 @@ final class BootstrapRule {
     private final int listed;
     /** The masters that responded, including this one, sorted by address. */
     private final List<MasterStatus> responding = new ArrayList<>();
+
     private final List<ServerAddress> missing = new ArrayList<>();
     private final List<String> misnamed = new ArrayList<>();
 
@@ -42,24 +43,33 @@ final class BootstrapRule {
             MasterStatus response = responses.get(peer);
             if (response == null) missing.add(peer);
             else if (response.self().address().isSameServer(peer)) responding.add(response);
-            else misnamed.add(peer.http() + " identifies itself as " + response.self().address().http());
+            else
+                misnamed.add(peer.http() + " identifies itself as "
+                        + response.self().address().http());
         }
         responding.sort(Comparator.comparing(status -> status.self().address().http()));
     }
 
     /** Returns this master's next step. */
     Step next() {
-        Optional<String> waitReason = differentLists().or(this::addressMismatches).or(this::differentClusters);
+        Optional<String> waitReason =
+                differentLists().or(this::addressMismatches).or(this::differentClusters);
         if (waitReason.isPresent()) return new Step.Wait(waitReason.get());
-        Optional<MasterStatus> founder = responding.stream().filter(BootstrapRule::proposesItself).findFirst();
+        Optional<MasterStatus> founder =
+                responding.stream().filter(BootstrapRule::proposesItself).findFirst();
         if (proposesItself(self)) {
-            List<MasterStatus> endorsers = responding.stream().filter(each -> each.endorsement().equals(self.endorsement())).toList();
+            List<MasterStatus> endorsers = responding.stream()
+                    .filter(each -> each.endorsement().equals(self.endorsement()))
+                    .toList();
             if (endorsers.size() >= requiredMasters()) return found(endorsers);
             if (founder.filter(self::equals).isPresent()) return new Step.Wait(waitReason());
-            return new Step.Drop(address(founder.orElseThrow()) + " is creating the cluster; this master is abandoning its own attempt");
+            return new Step.Drop(address(founder.orElseThrow())
+                    + " is creating the cluster; this master is abandoning its own attempt");
         }
-        if (self.endorsement().isPresent()) return followEndorsement(self.endorsement().get());
-        return founder.<Step>map(one -> new Step.Wait(address(one) + " is creating the cluster")).orElseGet(this::chooseFounder);
+        if (self.endorsement().isPresent())
+            return followEndorsement(self.endorsement().get());
+        return founder.<Step>map(one -> new Step.Wait(address(one) + " is creating the cluster"))
+                .orElseGet(this::chooseFounder);
     }
 
     private Step found(List<MasterStatus> endorsers) {
@@ -67,14 +77,19 @@ final class BootstrapRule {
                 self.endorsement().orElseThrow().group(),
                 endorsers.stream().map(MasterStatus::self).toList(),
                 mastersWithSeaweedState().keySet().stream().findFirst().orElse(""),
-                responding.stream().mapToLong(MasterStatus::seaweedVolumeId).max().orElse(0));
+                responding.stream()
+                        .mapToLong(MasterStatus::seaweedVolumeId)
+                        .max()
+                        .orElse(0));
     }
 
     /** Chooses the founder when no master has proposed itself yet. */
     private Step chooseFounder() {
-        List<MasterStatus> free = responding.stream().filter(each -> each.endorsement().isEmpty()).toList();
+        List<MasterStatus> free =
+                responding.stream().filter(each -> each.endorsement().isEmpty()).toList();
         if (free.size() < requiredMasters()) return new Step.Wait(waitReason());
-        MasterStatus founder = free.stream().filter(MasterStatus::bootstrap).findFirst().orElse(free.getFirst());
+        MasterStatus founder =
+                free.stream().filter(MasterStatus::bootstrap).findFirst().orElse(free.getFirst());
         if (founder.equals(self)) return new Step.Propose();
         return new Step.Wait("enough masters are up; " + address(founder) + " will create the cluster");
     }
@@ -83,21 +98,31 @@ final class BootstrapRule {
     private Step followEndorsement(Endorsement given) {
         String founder = given.founder().address().http();
         Optional<MasterStatus> response = responding.stream()
-                .filter(each -> each.self().address().isSameServer(given.founder().address())).findFirst();
+                .filter(each ->
+                        each.self().address().isSameServer(given.founder().address()))
+                .findFirst();
         if (response.isEmpty()) {
-            return new Step.Wait("this master endorsed " + founder + " as the founder, but it is not responding; start it. " + given.revocationInstructions(self.self().address()));
+            return new Step.Wait(
+                    "this master endorsed " + founder + " as the founder, but it is not responding; start it. "
+                            + given.revocationInstructions(self.self().address()));
         }
         if (response.get().self().equals(given.founder())) {
             return response.get().endorsement().equals(Optional.of(given))
                     ? new Step.Wait(founder + " is creating the cluster with this master as a member")
                     : new Step.Drop(founder + " abandoned the bootstrap attempt that this master endorsed");
         }
-        if (missing.isEmpty()) return new Step.Drop(founder + " has a new directory, and no listed master has a cluster");
-        return new Step.Wait("this master endorsed " + founder + " as the founder, but its directory has since been lost; missing " + names(missing) + ", which may belong to its cluster. " + given.revocationInstructions(self.self().address()));
+        if (missing.isEmpty())
+            return new Step.Drop(founder + " has a new directory, and no listed master has a cluster");
+        return new Step.Wait(
+                "this master endorsed " + founder + " as the founder, but its directory has since been lost; missing "
+                        + names(missing) + ", which may belong to its cluster. "
+                        + given.revocationInstructions(self.self().address()));
     }
 
     private static boolean proposesItself(MasterStatus one) {
-        return one.endorsement().filter(given -> given.founder().equals(one.self())).isPresent();
+        return one.endorsement()
+                .filter(given -> given.founder().equals(one.self()))
+                .isPresent();
     }
 
     private boolean bootstrapsWithMajority() {
@@ -116,7 +141,9 @@ final class BootstrapRule {
         return responding.stream()
                 .filter(other -> !names(other.peers()).equals(names(self.peers())))
                 .findFirst()
-                .map(other -> "the masters have different peer lists: " + address(self) + " has " + names(self.peers()) + ", " + address(other) + " has " + names(other.peers()) + "; start all of them with the same -peers");
+                .map(other -> "the masters have different peer lists: " + address(self) + " has " + names(self.peers())
+                        + ", " + address(other) + " has " + names(other.peers())
+                        + "; start all of them with the same -peers");
     }
 
     /**
@@ -125,12 +152,15 @@ final class BootstrapRule {
      */
     private Optional<String> addressMismatches() {
         if (misnamed.isEmpty()) return Optional.empty();
-        return Optional.of("some masters advertise a different address than the one in -peers: " + misnamed + "; use the advertised addresses in -peers, or change them with -ip");
+        return Optional.of("some masters advertise a different address than the one in -peers: " + misnamed
+                + "; use the advertised addresses in -peers, or change them with -ip");
     }
 
     private Optional<String> differentClusters() {
         if (mastersWithSeaweedState().size() <= 1) return Optional.empty();
-        return Optional.of("the SeaweedFS state in the masters' directories belongs to different clusters: " + mastersWithSeaweedState() + "; only start masters of the same cluster together, or move the unrelated state away");
+        return Optional.of("the SeaweedFS state in the masters' directories belongs to different clusters: "
+                + mastersWithSeaweedState()
+                + "; only start masters of the same cluster together, or move the unrelated state away");
     }
 
     /** Returns the masters that have SeaweedFS state, by cluster id. */
@@ -138,27 +168,41 @@ final class BootstrapRule {
         SortedMap<String, List<String>> inherited = new TreeMap<>();
         for (MasterStatus each : responding) {
             if (each.seaweedClusterId().isEmpty()) continue;
-            inherited.computeIfAbsent(each.seaweedClusterId(), _ -> new ArrayList<>()).add(address(each));
+            inherited
+                    .computeIfAbsent(each.seaweedClusterId(), _ -> new ArrayList<>())
+                    .add(address(each));
         }
         return inherited;
     }
 
     /** Explains why no cluster has been created yet, and what the operator can do. */
     private String waitReason() {
-        StringBuilder reason = new StringBuilder(bootstrapsWithMajority()
-                ? "with -raftBootstrap, a new cluster is created once a majority of -peers (" + majority() + " of " + listed + ") responds and agrees"
-                : "a new cluster is created once all masters in -peers respond");
+        StringBuilder reason = new StringBuilder(
+                bootstrapsWithMajority()
+                        ? "with -raftBootstrap, a new cluster is created once a majority of -peers (" + majority()
+                                + " of " + listed + ") responds and agrees"
+                        : "a new cluster is created once all masters in -peers respond");
         if (!missing.isEmpty()) reason.append("; missing ").append(names(missing));
-        List<MasterStatus> endorsing = responding.stream().filter(this::supportsAnother).toList();
+        List<MasterStatus> endorsing =
+                responding.stream().filter(this::supportsAnother).toList();
         for (MasterStatus one : endorsing) {
             Endorsement given = one.endorsement().orElseThrow();
-            reason.append("; ").append(address(one)).append(" endorsed another founder, ").append(given.founder().address().http())
-                    .append(". ").append(given.revocationInstructions(one.self().address()));
+            reason.append("; ")
+                    .append(address(one))
+                    .append(" endorsed another founder, ")
+                    .append(given.founder().address().http())
+                    .append(". ")
+                    .append(given.revocationInstructions(one.self().address()));
         }
         int free = responding.size() - endorsing.size();
         if (!bootstrapsWithMajority() && !missing.isEmpty() && free >= majority()) {
-            reason.append(". A majority is up, ").append(free).append(" of ").append(listed)
-                    .append(": to create the cluster without the others, restart one of the running masters with" + " -raftBootstrap. Only do this if the missing masters never belonged to a cluster;" + " otherwise there will be two clusters");
+            reason.append(". A majority is up, ")
+                    .append(free)
+                    .append(" of ")
+                    .append(listed)
+                    .append(": to create the cluster without the others, restart one of the running masters with"
+                            + " -raftBootstrap. Only do this if the missing masters never belonged to a cluster;"
+                            + " otherwise there will be two clusters");
         }
         return reason.toString();
     }
@@ -168,7 +212,9 @@ final class BootstrapRule {
      * endorsed.
      */
     private boolean supportsAnother(MasterStatus one) {
-        return !proposesItself(one) && one.endorsement().isPresent() && !one.endorsement().equals(self.endorsement());
+        return !proposesItself(one)
+                && one.endorsement().isPresent()
+                && !one.endorsement().equals(self.endorsement());
     }
 
     private static String address(MasterStatus one) {

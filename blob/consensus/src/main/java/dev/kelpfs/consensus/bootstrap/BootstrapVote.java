@@ -31,6 +31,7 @@ final class BootstrapVote {
     private final ReentrantLock lock = new ReentrantLock();
     /** Both fields are written under the lock, after the file has been updated. */
     private volatile StoredIdentity identity;
+
     private volatile MasterStatus status;
     /** The latest responses from the other masters. */
     @GuardedBy("lock")
@@ -44,7 +45,8 @@ final class BootstrapVote {
      *
      * @param status the master's initial status
      */
-    BootstrapVote(Disk disk, Path directory, StoredIdentity identity, MasterStatus status, RandomGenerator random) throws IOException {
+    BootstrapVote(Disk disk, Path directory, StoredIdentity identity, MasterStatus status, RandomGenerator random)
+            throws IOException {
         this.disk = disk;
         this.directory = directory;
         this.random = random;
@@ -129,7 +131,7 @@ final class BootstrapVote {
                 join(new StoredIdentity.Cluster(group, members, id, seaweedVolumeId));
             }
             case Step.Belong(var group, var members, var clusterId, var seaweedVolumeId) ->
-                    join(new StoredIdentity.Cluster(group, members, clusterId, seaweedVolumeId));
+                join(new StoredIdentity.Cluster(group, members, clusterId, seaweedVolumeId));
             // Write the identity first, so that this master can receive the log as soon as the leader adds it.
             case Step.RequestJoin(var group, var _) -> join(new StoredIdentity.Cluster(group, List.of(), "", 0));
         }

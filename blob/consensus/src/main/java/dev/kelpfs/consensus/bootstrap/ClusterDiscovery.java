@@ -42,6 +42,7 @@ public final class ClusterDiscovery {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     /** Interval between join requests while administrator action is required. */
     private static final Duration ADMISSION_POLL_INTERVAL = Duration.ofSeconds(1);
+
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MASTERS = 64;
@@ -60,10 +61,12 @@ public final class ClusterDiscovery {
     private final Ticker ticker;
     /** The masters in {@code -peers} and the members reported by other masters, keyed by HTTP address. */
     private final Map<String, ServerAddress> masters = new ConcurrentHashMap<>();
+
     private volatile String waitsFor = "the other masters have not responded yet";
     private volatile boolean needsAdministrator;
     /** The cluster id of a volume server that contacted this master in search of its leader, or empty if none has. */
     private volatile String clusterInUse = "";
+
     private volatile List<ServerAddress> members = List.of();
 
     /**
@@ -76,9 +79,18 @@ public final class ClusterDiscovery {
      * @param threads runs calls to other masters; owned by the caller
      */
     public ClusterDiscovery(
-            Disk disk, Path directory, StoredIdentity identity, ServerAddress address, List<ServerAddress> peers, boolean bootstrap,
-            Optional<SeaweedState> inherited, RpcChannels channels, ExecutorService threads, RandomGenerator random,
-            Ticker ticker) throws IOException {
+            Disk disk,
+            Path directory,
+            StoredIdentity identity,
+            ServerAddress address,
+            List<ServerAddress> peers,
+            boolean bootstrap,
+            Optional<SeaweedState> inherited,
+            RpcChannels channels,
+            ExecutorService threads,
+            RandomGenerator random,
+            Ticker ticker)
+            throws IOException {
         this.channels = channels;
         this.threads = threads;
         this.self = address;
@@ -86,9 +98,13 @@ public final class ClusterDiscovery {
         this.bootstrap = bootstrap;
         this.ticker = ticker;
         MasterStatus status = new MasterStatus(
-                new MasterMember(address, identity.incarnation()), peers, Optional.empty(),
-                inherited.map(SeaweedState::clusterId).orElse(""), inherited.map(SeaweedState::highestVolumeId).orElse(0L),
-                false, Optional.empty());
+                new MasterMember(address, identity.incarnation()),
+                peers,
+                Optional.empty(),
+                inherited.map(SeaweedState::clusterId).orElse(""),
+                inherited.map(SeaweedState::highestVolumeId).orElse(0L),
+                false,
+                Optional.empty());
         this.vote = new BootstrapVote(disk, directory, identity, status, random);
         peers.forEach(this::learn);
     }
@@ -119,7 +135,10 @@ public final class ClusterDiscovery {
         } catch (IllegalArgumentException unreadable) {
             LOG.warn("A master sent an invalid status: {}", unreadable.getMessage());
         } catch (IOException failed) {
-            LOG.error("Failed to endorse {} as the cluster founder", other.getSelf().getAddress(), failed);
+            LOG.error(
+                    "Failed to endorse {} as the cluster founder",
+                    other.getSelf().getAddress(),
+                    failed);
         }
         return introduction();
     }
@@ -157,7 +176,8 @@ public final class ClusterDiscovery {
      */
     public boolean isRemoved(UUID group, long term, List<MasterMember> known) throws InterruptedException {
         known.forEach(member -> learn(member.address()));
-        return BootstrapDecision.isRemoved(member(), group, term, query(vote.status()).values());
+        return BootstrapDecision.isRemoved(
+                member(), group, term, query(vote.status()).values());
     }
 
     /** Polls until this master belongs to a cluster. The returned identity is durable. */
@@ -173,18 +193,25 @@ public final class ClusterDiscovery {
                     TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
                 }
                 case Step.RequestExpansion(var single) -> {
-                    waitFor(single.http() + " has not yet converted to a multi-master cluster; " + query(single).getRefusal());
+                    waitFor(single.http() + " has not yet converted to a multi-master cluster; "
+                            + query(single).getRefusal());
                     TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
                 }
-                case Step.Propose _, Step.Drop _ -> waitFor("the masters have not yet agreed on which one creates the cluster");
-                case Step.Found _, Step.Belong _, Step.RequestJoin _ -> waitsFor = "the masters have not elected a leader yet";
+                case Step.Propose _, Step.Drop _ ->
+                    waitFor("the masters have not yet agreed on which one creates the cluster");
+                case Step.Found _, Step.Belong _, Step.RequestJoin _ ->
+                    waitsFor = "the masters have not elected a leader yet";
             }
         }
         return vote.identity();
     }
 
     private String volumeServerHint() {
-        return clusterInUse.isEmpty() ? "" : ". However, a volume server belongs to cluster " + clusterInUse + ", which this master does not know; start that cluster's masters. No new cluster is created until" + " all masters in -peers respond, even with -raftBootstrap";
+        return clusterInUse.isEmpty()
+                ? ""
+                : ". However, a volume server belongs to cluster " + clusterInUse
+                        + ", which this master does not know; start that cluster's masters. No new cluster is created until"
+                        + " all masters in -peers respond, even with -raftBootstrap";
     }
 
     /**
@@ -200,13 +227,17 @@ public final class ClusterDiscovery {
                     JoinResponse response = query(leader);
                     needsAdministrator = response.getNeedsAPerson();
                     String rejection = response.getRefusal();
-                    waitFor(rejection.isEmpty() ? "leader " + leader.http() + " is bringing this master up to date" : rejection);
+                    waitFor(
+                            rejection.isEmpty()
+                                    ? "leader " + leader.http() + " is bringing this master up to date"
+                                    : rejection);
                 }
                 case Step.Belong _ -> waitFor("the leader has not sent the log yet");
                 case Step.Propose _, Step.Drop _, Step.Found _ ->
-                        waitFor("no master knows the cluster that this master requested to join");
+                    waitFor("no master knows the cluster that this master requested to join");
                 case Step.Wait(var reason) -> waitFor(reason);
-                case Step.RequestExpansion(var single) -> waitFor(single.http() + " has not yet converted to a multi-master cluster");
+                case Step.RequestExpansion(var single) ->
+                    waitFor(single.http() + " has not yet converted to a multi-master cluster");
             }
             TimeUnit.NANOSECONDS.sleep((needsAdministrator ? ADMISSION_POLL_INTERVAL : POLL_INTERVAL).toNanos());
         }
@@ -236,20 +267,25 @@ public final class ClusterDiscovery {
                 .flatMap(response -> response.cluster().stream())
                 .filter(known -> known.leader().isPresent())
                 .max(Comparator.comparingLong(BootstrapDecision.KnownCluster::term))
-                .ifPresent(newest -> members = newest.members().stream().map(MasterMember::address).toList());
+                .ifPresent(newest -> members =
+                        newest.members().stream().map(MasterMember::address).toList());
         members.forEach(this::learn);
         return responses;
     }
 
     private Map<ServerAddress, MasterStatus> introduce(MasterStatus queried) throws InterruptedException {
         Map<ServerAddress, MasterStatus> responses = new ConcurrentHashMap<>();
-        List<ServerAddress> others = masters.values().stream().filter(peer -> !peer.isSameServer(self)).toList();
+        List<ServerAddress> others = masters.values().stream()
+                .filter(peer -> !peer.isSameServer(self))
+                .toList();
         CountDownLatch open = new CountDownLatch(others.size());
         Introduction introduction = MasterStatusMessages.message(queried);
         for (ServerAddress peer : others) {
             threads.execute(() -> {
                 try {
-                    responses.put(peer, MasterStatusMessages.status(stub(peer, CALL_TIMEOUT).introduce(introduction)));
+                    responses.put(
+                            peer,
+                            MasterStatusMessages.status(stub(peer, CALL_TIMEOUT).introduce(introduction)));
                 } catch (StatusRuntimeException | IllegalArgumentException noResponse) {
                     LOG.debug("{} did not report its status: {}", peer, noResponse.getMessage());
                 } finally {
@@ -268,13 +304,15 @@ public final class ClusterDiscovery {
             return stub(leader, JOIN_TIMEOUT).join(request.build());
         } catch (StatusRuntimeException failed) {
             return JoinResponse.newBuilder()
-                    .setRefusal("leader " + leader.http() + " did not admit this master: " + GrpcStatusText.of(failed.getStatus()))
-                            .build();
+                    .setRefusal("leader " + leader.http() + " did not admit this master: "
+                            + GrpcStatusText.of(failed.getStatus()))
+                    .build();
         }
     }
 
     private MastersBlockingStub stub(ServerAddress peer, Duration timeout) {
-        return MastersGrpc.newBlockingStub(channels.to(peer)).withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return MastersGrpc.newBlockingStub(channels.to(peer))
+                .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private MasterMember member() {

@@ -73,14 +73,18 @@ public record Endorsement(MasterMember founder, UUID group) {
      */
     static Endorsement of(FoundingEndorsement message) {
         if (message.getVersion() != VERSION) {
-            throw new IllegalArgumentException("the endorsement has version " + message.getVersion() + ", but this release supports " + VERSION + "; run the release that wrote it, or a newer one");
+            throw new IllegalArgumentException("the endorsement has version " + message.getVersion()
+                    + ", but this release supports " + VERSION + "; run the release that wrote it, or a newer one");
         }
         return new Endorsement(MasterMember.of(message.getFounder()), UUID.fromString(message.getGroupId()));
     }
 
     FoundingEndorsement message() {
         return FoundingEndorsement.newBuilder()
-                .setVersion(VERSION).setFounder(founder.message()).setGroupId(group.toString()).build();
+                .setVersion(VERSION)
+                .setFounder(founder.message())
+                .setGroupId(group.toString())
+                .build();
     }
 
     /**
@@ -90,6 +94,9 @@ public record Endorsement(MasterMember founder, UUID group) {
      * @param endorser the master that gave the endorsement
      */
     public String revocationInstructions(ServerAddress endorser) {
-        return "If " + founder.address().http() + " is permanently lost and never created a cluster, stop " + endorser.http() + ", remove m" + endorser.httpPort() + "/kelp/" + FILE + " from its -mdir and restart it; if " + founder.address().http() + " did create a cluster, this will result in two";
+        return "If " + founder.address().http() + " is permanently lost and never created a cluster, stop "
+                + endorser.http() + ", remove m" + endorser.httpPort() + "/kelp/" + FILE
+                + " from its -mdir and restart it; if " + founder.address().http()
+                + " did create a cluster, this will result in two";
     }
 }

@@ -38,7 +38,8 @@ final class LeaderRemoval {
      */
     void request(ServerAddress leader, ServerAddress removed) throws IOException {
         long start = ticker.nanos();
-        RaftRemoveServerRequest request = RaftRemoveServerRequest.newBuilder().setId(removed.http()).build();
+        RaftRemoveServerRequest request =
+                RaftRemoveServerRequest.newBuilder().setId(removed.http()).build();
         while (true) {
             try {
                 stub(leader).raftRemoveServer(request);
@@ -47,21 +48,28 @@ final class LeaderRemoval {
                 // The response to an earlier request may have been lost.
                 if (isRemoved(leader, removed)) return;
                 if (ticker.since(start).compareTo(TIMEOUT) > 0) {
-                    throw new IOException(leader.http() + " is now the leader, but failed to remove " + removed.http() + ": " + GrpcStatusText.of(rejected.getStatus()) + "; run the command again", rejected);
+                    throw new IOException(
+                            leader.http() + " is now the leader, but failed to remove " + removed.http() + ": "
+                                    + GrpcStatusText.of(rejected.getStatus()) + "; run the command again",
+                            rejected);
                 }
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while " + leader.http() + " was removing " + removed.http());
+                throw new InterruptedIOException(
+                        "interrupted while " + leader.http() + " was removing " + removed.http());
             }
         }
     }
 
     private boolean isRemoved(ServerAddress leader, ServerAddress removed) {
         try {
-            return stub(leader).raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()).getClusterServersList().stream()
+            return stub(leader)
+                    .raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance())
+                    .getClusterServersList()
+                    .stream()
                     .noneMatch(member -> ServerAddress.parse(member.getId()).isSameServer(removed));
         } catch (StatusRuntimeException noResponse) {
             return false;
@@ -69,6 +77,7 @@ final class LeaderRemoval {
     }
 
     private SeaweedBlockingStub stub(ServerAddress leader) {
-        return SeaweedGrpc.newBlockingStub(channels.to(leader)).withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        return SeaweedGrpc.newBlockingStub(channels.to(leader))
+                .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

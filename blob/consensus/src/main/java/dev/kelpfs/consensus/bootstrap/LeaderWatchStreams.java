@@ -27,13 +27,16 @@ public final class LeaderWatchStreams implements AutoCloseable {
      * follow another one.
      */
     private static final int MAX_INTERVAL_FACTOR = 10;
+
     private static final int MAX_STREAMS = 20_000;
 
     private final Supplier<LeaderView> view;
     private final Set<ServerCallStreamObserver<LeaderView>> open = ConcurrentHashMap.newKeySet();
-    private final Thread sender = Thread.ofVirtual().name("kelp-master-leader-streams").unstarted(this::send);
+    private final Thread sender =
+            Thread.ofVirtual().name("kelp-master-leader-streams").unstarted(this::send);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition wake;
+
     @GuardedBy("lock")
     private boolean changed;
 
@@ -65,7 +68,8 @@ public final class LeaderWatchStreams implements AutoCloseable {
     void add(ServerCallStreamObserver<LeaderView> stream) {
         if (open.size() >= MAX_STREAMS) {
             stream.onError(Status.RESOURCE_EXHAUSTED
-                    .withDescription("too many leader watch streams on this master (limit " + MAX_STREAMS + ")").asRuntimeException());
+                    .withDescription("too many leader watch streams on this master (limit " + MAX_STREAMS + ")")
+                    .asRuntimeException());
             return;
         }
         stream.setOnCancelHandler(() -> open.remove(stream));
@@ -83,7 +87,9 @@ public final class LeaderWatchStreams implements AutoCloseable {
         } catch (InterruptedException closed) {
             for (ServerCallStreamObserver<LeaderView> stream : open) {
                 if (stream.isCancelled()) continue;
-                stream.onError(Status.UNAVAILABLE.withDescription("this master is shutting down").asRuntimeException());
+                stream.onError(Status.UNAVAILABLE
+                        .withDescription("this master is shutting down")
+                        .asRuntimeException());
             }
         }
     }
@@ -103,7 +109,8 @@ public final class LeaderWatchStreams implements AutoCloseable {
 
     /** Returns the repeat interval for the given number of streams. */
     static Duration pause(int streams) {
-        return Duration.ofNanos(REPEAT_INTERVAL.toNanos() * Math.clamp(streams / MAX_REPEATED_PER_SECOND, 1, MAX_INTERVAL_FACTOR));
+        return Duration.ofNanos(
+                REPEAT_INTERVAL.toNanos() * Math.clamp(streams / MAX_REPEATED_PER_SECOND, 1, MAX_INTERVAL_FACTOR));
     }
 
     private void send(ServerCallStreamObserver<LeaderView> stream, LeaderView now) {

@@ -37,12 +37,16 @@ final class MasterStatusMessages {
      * @throws IllegalArgumentException if an address or id is malformed
      */
     static MasterStatus status(Introduction message) {
-        Optional<KnownCluster> cluster = !message.getHasState() ? Optional.empty() : Optional.of(new KnownCluster(
-                UUID.fromString(message.getGroupId()),
-                message.getClusterId(),
-                message.getMembersList().stream().map(MasterMember::of).toList(),
-                message.getLeader().isEmpty() ? Optional.empty() : Optional.of(ServerAddress.parse(message.getLeader())),
-                message.getTerm()));
+        Optional<KnownCluster> cluster = !message.getHasState()
+                ? Optional.empty()
+                : Optional.of(new KnownCluster(
+                        UUID.fromString(message.getGroupId()),
+                        message.getClusterId(),
+                        message.getMembersList().stream().map(MasterMember::of).toList(),
+                        message.getLeader().isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(ServerAddress.parse(message.getLeader())),
+                        message.getTerm()));
         return new MasterStatus(
                 MasterMember.of(message.getSelf()),
                 message.getPeersList().stream().map(ServerAddress::parse).toList(),

@@ -64,10 +64,13 @@ public final class MastersService extends MastersImplBase {
      * @param clustersInUse receives the cluster id of every volume server that is looking for its leader; must be fast
      */
     public MastersService(
-            UnaryOperator<Introduction> introduction, BiFunction<MasterMember, List<ServerAddress>, JoinResponse> admission,
+            UnaryOperator<Introduction> introduction,
+            BiFunction<MasterMember, List<ServerAddress>, JoinResponse> admission,
             LeaderWatchStreams streams,
-            Consumer<FailedWrite> failedWrites, Supplier<ClusterHealth> health,
-            Administration administration, Consumer<String> clustersInUse) {
+            Consumer<FailedWrite> failedWrites,
+            Supplier<ClusterHealth> health,
+            Administration administration,
+            Consumer<String> clustersInUse) {
         this.introduction = introduction;
         this.admission = admission;
         this.streams = streams;
@@ -79,12 +82,20 @@ public final class MastersService extends MastersImplBase {
 
     @Override
     public void forgetServer(ForgetServerRequest request, StreamObserver<ForgetServerResponse> responseObserver) {
-        complete(responseObserver, () -> ForgetServerResponse.newBuilder().setVolumes(administration.forget(request)).build());
+        complete(
+                responseObserver,
+                () -> ForgetServerResponse.newBuilder()
+                        .setVolumes(administration.forget(request))
+                        .build());
     }
 
     @Override
     public void changeRepairs(ChangeRepairsRequest request, StreamObserver<ChangeRepairsResponse> responseObserver) {
-        complete(responseObserver, () -> ChangeRepairsResponse.newBuilder().setResult(administration.changeRepairs(request)).build());
+        complete(
+                responseObserver,
+                () -> ChangeRepairsResponse.newBuilder()
+                        .setResult(administration.changeRepairs(request))
+                        .build());
     }
 
     @FunctionalInterface
@@ -97,10 +108,13 @@ public final class MastersService extends MastersImplBase {
             responseObserver.onNext(work.run());
             responseObserver.onCompleted();
         } catch (IOException rejected) {
-            responseObserver.onError(ErrorCode.of(rejected).asException(Status.FAILED_PRECONDITION.withDescription(rejected.getMessage())));
+            responseObserver.onError(ErrorCode.of(rejected)
+                    .asException(Status.FAILED_PRECONDITION.withDescription(rejected.getMessage())));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            responseObserver.onError(Status.UNAVAILABLE.withDescription("this master is shutting down").asRuntimeException());
+            responseObserver.onError(Status.UNAVAILABLE
+                    .withDescription("this master is shutting down")
+                    .asRuntimeException());
         }
     }
 
@@ -115,9 +129,12 @@ public final class MastersService extends MastersImplBase {
         JoinResponse outcome;
         try {
             outcome = admission.apply(
-                    MasterMember.of(request.getSelf()), request.getPeersList().stream().map(ServerAddress::parse).toList());
+                    MasterMember.of(request.getSelf()),
+                    request.getPeersList().stream().map(ServerAddress::parse).toList());
         } catch (IllegalArgumentException unreadable) {
-            outcome = JoinResponse.newBuilder().setRefusal("malformed join request: " + unreadable.getMessage()).build();
+            outcome = JoinResponse.newBuilder()
+                    .setRefusal("malformed join request: " + unreadable.getMessage())
+                    .build();
         }
         responseObserver.onNext(outcome);
         responseObserver.onCompleted();

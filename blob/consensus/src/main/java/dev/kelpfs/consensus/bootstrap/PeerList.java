@@ -19,15 +19,19 @@ public final class PeerList {
      * @param resolver returns a host's IP addresses, or none if it cannot be resolved
      * @throws IllegalArgumentException if an entry is an alias of this master; the message states which name to use
      */
-    public static List<ServerAddress> of(ServerAddress self, List<ServerAddress> given, Function<String, Set<String>> resolver) {
+    public static List<ServerAddress> of(
+            ServerAddress self, List<ServerAddress> given, Function<String, Set<String>> resolver) {
         List<ServerAddress> all = new ArrayList<>();
         all.add(self);
         Set<String> own = resolver.apply(self.host());
         for (ServerAddress peer : given) {
             if (peer.isSameServer(self)) continue;
-            boolean sameHost = peer.httpPort() == self.httpPort() && resolver.apply(peer.host()).stream().anyMatch(own::contains);
+            boolean sameHost = peer.httpPort() == self.httpPort()
+                    && resolver.apply(peer.host()).stream().anyMatch(own::contains);
             if (sameHost) {
-                throw new IllegalArgumentException("-peers contains " + peer.http() + ", which is an alias of this master, " + self.http() + "; use " + self.http() + " in -peers on all masters, or start this one with -ip=" + peer.host());
+                throw new IllegalArgumentException("-peers contains " + peer.http()
+                        + ", which is an alias of this master, " + self.http() + "; use " + self.http()
+                        + " in -peers on all masters, or start this one with -ip=" + peer.host());
             }
             all.add(peer);
         }

@@ -32,7 +32,11 @@ public final class RaftMemberChanges implements MemberChanges {
      * @param log supplies the log; throws if this master does not belong to a cluster yet
      */
     public RaftMemberChanges(
-            Supplier<RaftLog> log, AutomaticAdmission admission, ServerAddress self, RpcChannels channels, Ticker ticker) {
+            Supplier<RaftLog> log,
+            AutomaticAdmission admission,
+            ServerAddress self,
+            RpcChannels channels,
+            Ticker ticker) {
         this.log = log;
         this.admission = admission;
         this.self = self;
@@ -48,8 +52,8 @@ public final class RaftMemberChanges implements MemberChanges {
         try {
             while (find(address).isEmpty()) {
                 if (ticker.since(start).compareTo(JOIN_TIMEOUT) > 0) {
-                    throw new IOException(address.http() + " did not join within " + JOIN_TIMEOUT.toSeconds() + " s; start it with -peers="
-                            + self.http() + " and an empty directory, then add it again");
+                    throw new IOException(address.http() + " did not join within " + JOIN_TIMEOUT.toSeconds()
+                            + " s; start it with -peers=" + self.http() + " and an empty directory, then add it again");
                 }
                 TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
             }
@@ -62,15 +66,20 @@ public final class RaftMemberChanges implements MemberChanges {
     public void remove(ServerAddress address) throws IOException {
         List<MasterMember> before = log.get().members();
         List<MasterMember> removed = find(address);
-        if (removed.isEmpty()) throw new IOException(address.http() + " is not a member; members are " + addresses(before));
-        if (before.size() == 1) throw new IOException(address.http() + " is the only member; removing it would lose all cluster state");
+        if (removed.isEmpty())
+            throw new IOException(address.http() + " is not a member; members are " + addresses(before));
+        if (before.size() == 1)
+            throw new IOException(address.http() + " is the only member; removing it would lose all cluster state");
         if (address.isSameServer(self)) {
             leaderRemoval.request(transfer(), self);
             return;
         }
         // Commit the removal first, so that the master cannot rejoin automatically in between. If only this step
         // succeeds, the master remains a member.
-        CommitWaiter.commit(log.get(), StateCommands.masterRemoved(removed.getFirst().address()), "failed to remove " + address.http());
+        CommitWaiter.commit(
+                log.get(),
+                StateCommands.masterRemoved(removed.getFirst().address()),
+                "failed to remove " + address.http());
         List<MasterMember> after = new ArrayList<>(before);
         after.removeAll(removed);
         log.get().membership().change(before, after);
@@ -80,7 +89,8 @@ public final class RaftMemberChanges implements MemberChanges {
     public ServerAddress transferTo(ServerAddress address) throws IOException {
         List<MasterMember> next = find(address);
         if (next.isEmpty()) {
-            throw new IOException(address.http() + " is not a member; members are " + addresses(log.get().members()));
+            throw new IOException(address.http() + " is not a member; members are "
+                    + addresses(log.get().members()));
         }
         if (address.isSameServer(self)) return self;
         log.get().membership().transferTo(next.getFirst(), TRANSFER_TIMEOUT);
@@ -95,7 +105,9 @@ public final class RaftMemberChanges implements MemberChanges {
     }
 
     private List<MasterMember> find(ServerAddress address) {
-        return log.get().members().stream().filter(member -> member.address().isSameServer(address)).toList();
+        return log.get().members().stream()
+                .filter(member -> member.address().isSameServer(address))
+                .toList();
     }
 
     private static List<String> addresses(List<MasterMember> members) {

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeoutException;
 public final class StandaloneToRaftMigration {
     /** Single-member elections are fast; this timeout only covers a stalled host. */
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
+
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
 
     private StandaloneToRaftMigration() {}
@@ -37,10 +38,12 @@ public final class StandaloneToRaftMigration {
     public static void fill(RaftLog log, MasterSnapshot state) throws IOException {
         awaitLeadership(log);
         for (MasterCommand command : StateReplay.commands(state)) {
-            CommitWaiter.commit(log, command, "the state of this standalone master could not be converted to a Raft log");
+            CommitWaiter.commit(
+                    log, command, "the state of this standalone master could not be converted to a Raft log");
         }
         if (!StateReplay.isSame(state, log.read(MasterState::snapshot))) {
-            throw new IOException("the state in the new Raft log does not match this standalone master's state;" + " nothing was changed");
+            throw new IOException("the state in the new Raft log does not match this standalone master's state;"
+                    + " nothing was changed");
         }
     }
 
@@ -52,7 +55,9 @@ public final class StandaloneToRaftMigration {
         try {
             leads.get(ELECTION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException noLeader) {
-            throw new IOException("the single-member Raft cluster has no leader after " + ELECTION_TIMEOUT.toSeconds() + " s", noLeader);
+            throw new IOException(
+                    "the single-member Raft cluster has no leader after " + ELECTION_TIMEOUT.toSeconds() + " s",
+                    noLeader);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting to become leader of the single-member cluster");
@@ -65,17 +70,24 @@ public final class StandaloneToRaftMigration {
      * @param clusterId this master's cluster id
      * @throws IOException if it does not respond or belongs to another cluster; the message includes a remedy
      */
-    public static void check(RpcChannels channels, ServerAddress newcomer, ServerAddress self, String clusterId) throws IOException {
+    public static void check(RpcChannels channels, ServerAddress newcomer, ServerAddress self, String clusterId)
+            throws IOException {
         try {
             Introduction introduction = MastersGrpc.newBlockingStub(channels.to(newcomer))
                     .withWaitForReady()
                     .withDeadlineAfter(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .introduce(Introduction.getDefaultInstance());
             if (introduction.getHasState() && !introduction.getClusterId().equals(clusterId)) {
-                throw new IOException(newcomer.http() + " belongs to cluster " + introduction.getClusterId() + ", but this master belongs to " + clusterId + "; only a master with an empty directory can be added");
+                throw new IOException(newcomer.http() + " belongs to cluster " + introduction.getClusterId()
+                        + ", but this master belongs to " + clusterId
+                        + "; only a master with an empty directory can be added");
             }
         } catch (StatusRuntimeException noResponse) {
-            throw new IOException("no master responded at " + newcomer.grpc() + " within " + RESPONSE_TIMEOUT.toSeconds() + " s; start one there with -peers=" + self.http() + "," + newcomer.http() + " and an empty directory, then add it again", noResponse);
+            throw new IOException(
+                    "no master responded at " + newcomer.grpc() + " within " + RESPONSE_TIMEOUT.toSeconds()
+                            + " s; start one there with -peers=" + self.http() + "," + newcomer.http()
+                            + " and an empty directory, then add it again",
+                    noResponse);
         }
     }
 }

@@ -57,7 +57,8 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
 
     /** Returns an identity with a new incarnation that knows the cluster but has never been a member. */
     public StoredIdentity withoutMembership(RandomGenerator random) {
-        return new StoredIdentity(incarnation(random), cluster.map(known -> new Cluster(known.group, List.of(), "", 0)));
+        return new StoredIdentity(
+                incarnation(random), cluster.map(known -> new Cluster(known.group, List.of(), "", 0)));
     }
 
     private static String incarnation(RandomGenerator random) {
@@ -65,28 +66,36 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
     }
 
     public void write(Disk disk, Path directory) throws IOException {
-        MasterIdentity.Builder message = MasterIdentity.newBuilder().setVersion(VERSION).setIncarnation(incarnation);
+        MasterIdentity.Builder message =
+                MasterIdentity.newBuilder().setVersion(VERSION).setIncarnation(incarnation);
         cluster.ifPresent(known -> {
             message.setGroupId(known.group.toString())
                     .setClusterId(known.clusterId)
                     .setReferenceVolumeId((int) known.seaweedVolumeId);
             known.founders.forEach(member -> message.addFounders(member.message()));
         });
-        ChecksummedFile.write(disk, directory.resolve(FILE), MAGIC, message.build().toByteArray());
+        ChecksummedFile.write(
+                disk, directory.resolve(FILE), MAGIC, message.build().toByteArray());
     }
 
     private static StoredIdentity read(Disk disk, Path file) throws IOException {
         try {
-            MasterIdentity message = MasterIdentity.parseFrom(ChecksummedFile.read(disk, file, MAGIC, "a Kelp master's identity"));
+            MasterIdentity message =
+                    MasterIdentity.parseFrom(ChecksummedFile.read(disk, file, MAGIC, "a Kelp master's identity"));
             if (message.getVersion() != VERSION) {
-                throw new IOException(file + " has version " + message.getVersion() + ", but this release supports " + VERSION + "; run the release that wrote it, or a newer one");
+                throw new IOException(file + " has version " + message.getVersion() + ", but this release supports "
+                        + VERSION + "; run the release that wrote it, or a newer one");
             }
             if (message.getGroupId().isEmpty()) return new StoredIdentity(message.getIncarnation(), Optional.empty());
-            return new StoredIdentity(message.getIncarnation(), Optional.of(new Cluster(
-                    UUID.fromString(message.getGroupId()),
-                    message.getFoundersList().stream().map(MasterMember::of).toList(),
-                    message.getClusterId(),
-                    Integer.toUnsignedLong(message.getReferenceVolumeId()))));
+            return new StoredIdentity(
+                    message.getIncarnation(),
+                    Optional.of(new Cluster(
+                            UUID.fromString(message.getGroupId()),
+                            message.getFoundersList().stream()
+                                    .map(MasterMember::of)
+                                    .toList(),
+                            message.getClusterId(),
+                            Integer.toUnsignedLong(message.getReferenceVolumeId()))));
         } catch (InvalidProtocolBufferException | IllegalArgumentException unreadable) {
             throw new CorruptStateException(file, BODY_OFFSET, String.valueOf(unreadable.getMessage()));
         }

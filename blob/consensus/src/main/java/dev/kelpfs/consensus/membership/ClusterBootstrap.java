@@ -19,6 +19,7 @@ public final class ClusterBootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
     /** Safety margin for volume ids that SeaweedFS may have allocated after its last snapshot. */
     private static final int UNSEEN_VOLUME_IDS = 1000;
+
     private static final String FAILURE = "failed to create the cluster";
 
     private ClusterBootstrap() {}
@@ -33,8 +34,12 @@ public final class ClusterBootstrap {
     static boolean createIfAbsent(StateLog log, Disk disk, Path directory, RandomGenerator random) throws IOException {
         if (!log.read(MasterState::clusterId).isEmpty()) return false;
         Optional<SeaweedState> inherited = SeaweedState.read(disk, directory);
-        String clusterId = inherited.map(SeaweedState::clusterId).filter(id -> !id.isEmpty()).orElseGet(() -> randomId(random));
-        createIfAbsent(log, clusterId, inherited.map(SeaweedState::highestVolumeId).orElse(0L));
+        String clusterId = inherited
+                .map(SeaweedState::clusterId)
+                .filter(id -> !id.isEmpty())
+                .orElseGet(() -> randomId(random));
+        createIfAbsent(
+                log, clusterId, inherited.map(SeaweedState::highestVolumeId).orElse(0L));
         return true;
     }
 
@@ -50,8 +55,10 @@ public final class ClusterBootstrap {
         // both steps.
         if (highest > 0) {
             CommitWaiter.commit(log, StateCommands.reserveVolumeIds(UNSEEN_VOLUME_IDS, highest), FAILURE);
-            LOG.info("Imported the SeaweedFS master state: cluster {}, new volume ids start above {}",
-                    clusterId, highest + UNSEEN_VOLUME_IDS);
+            LOG.info(
+                    "Imported the SeaweedFS master state: cluster {}, new volume ids start above {}",
+                    clusterId,
+                    highest + UNSEEN_VOLUME_IDS);
         }
         CommitWaiter.commit(log, StateCommands.foundCluster(clusterId), FAILURE);
         return true;

@@ -90,8 +90,12 @@ public final class LeadershipStatus {
     public List<DownServer> down() {
         return log.read(state -> state.registry().nodes().stream()
                 .filter(node -> !node.getUp())
-                .map(node -> new DownServer(node.getAddress(), node.getDataCenter(), node.getRack(),
-                        Instant.ofEpochSecond(node.getDownSinceEpochSeconds()), state.registry().volumes(node.getId())))
+                .map(node -> new DownServer(
+                        node.getAddress(),
+                        node.getDataCenter(),
+                        node.getRack(),
+                        Instant.ofEpochSecond(node.getDownSinceEpochSeconds()),
+                        state.registry().volumes(node.getId())))
                 .toList());
     }
 
@@ -106,8 +110,10 @@ public final class LeadershipStatus {
     /** Returns the servers that are up but missing some of their volumes. */
     public List<IncompleteServer> incomplete() {
         return log.read(state -> state.registry().nodes().stream()
-                .filter(node -> node.getUp() && !state.registry().missing(node.getId()).isEmpty())
-                .map(node -> new IncompleteServer(node.getAddress(), List.copyOf(state.registry().missing(node.getId()))))
+                .filter(node ->
+                        node.getUp() && !state.registry().missing(node.getId()).isEmpty())
+                .map(node -> new IncompleteServer(
+                        node.getAddress(), List.copyOf(state.registry().missing(node.getId()))))
                 .toList());
     }
 

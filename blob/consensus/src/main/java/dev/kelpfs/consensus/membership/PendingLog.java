@@ -27,6 +27,7 @@ public final class PendingLog implements StateLog {
     /** Served until there is a real log. */
     @GuardedBy("empty")
     private final MasterState empty = new MasterState();
+
     @GuardedBy("this")
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
     /** Written only while holding {@code this}. */
@@ -45,8 +46,10 @@ public final class PendingLog implements StateLog {
     @Override
     public CompletableFuture<ApplyResult> propose(MasterCommand command) {
         StateLog log = delegate;
-        return log != null ? log.propose(command)
-                : CompletableFuture.failedFuture(new NotCommittedException("this master does not belong to a cluster yet"));
+        return log != null
+                ? log.propose(command)
+                : CompletableFuture.failedFuture(
+                        new NotCommittedException("this master does not belong to a cluster yet"));
     }
 
     @Override

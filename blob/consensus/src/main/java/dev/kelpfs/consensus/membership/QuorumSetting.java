@@ -21,8 +21,16 @@ import java.util.random.RandomGenerator;
  * @param threads runs calls to other masters; owned by the caller
  */
 public record QuorumSetting(
-        Path directory, ServerAddress address, List<ServerAddress> peers, boolean bootstrap, ElectionTimeout election, Disk disk,
-        Ticker ticker, RandomGenerator random, RpcChannels channels, ExecutorService threads) {
+        Path directory,
+        ServerAddress address,
+        List<ServerAddress> peers,
+        boolean bootstrap,
+        ElectionTimeout election,
+        Disk disk,
+        Ticker ticker,
+        RandomGenerator random,
+        RpcChannels channels,
+        ExecutorService threads) {
     /**
      * Returns whether the master has no peers and has never been a Raft member. Such a master leads immediately, using
      * a local log.

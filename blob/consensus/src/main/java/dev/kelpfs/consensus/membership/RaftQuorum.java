@@ -6,7 +6,6 @@ import dev.kelpfs.consensus.bootstrap.MemberChanges;
 import dev.kelpfs.consensus.bootstrap.RaftMemberChanges;
 import dev.kelpfs.consensus.bootstrap.StandaloneToRaftMigration;
 import dev.kelpfs.consensus.bootstrap.StoredIdentity;
-import dev.kelpfs.consensus.membership.PendingLog;
 import dev.kelpfs.consensus.raft.MasterMember;
 import dev.kelpfs.consensus.raft.RaftLog;
 import dev.kelpfs.consensus.raft.RaftSettings;
@@ -52,11 +51,13 @@ final class RaftQuorum implements MasterQuorum {
     private final PendingLog log;
     private final RaftTransportService raftService;
     private final DiskLock lock;
-    private final Thread discoveryThread = Thread.ofVirtual().name("kelp-master-search").unstarted(this::search);
+    private final Thread discoveryThread =
+            Thread.ofVirtual().name("kelp-master-search").unstarted(this::search);
     private final AutomaticAdmission admission;
 
     /** Once the discovery thread is running, only it modifies this field and the following ones. */
     private volatile StoredIdentity identity;
+
     private volatile ClusterDiscovery discovery;
     private volatile @Nullable RaftLog raft;
     private volatile String failure = "";
@@ -65,7 +66,8 @@ final class RaftQuorum implements MasterQuorum {
     /** True if the state was migrated from a standalone master whose log had a torn tail after a crash. */
     private volatile boolean tailTruncated;
 
-    private RaftQuorum(QuorumSetting setting, DiskLock lock, PendingLog log, RaftTransportService raftService) throws IOException {
+    private RaftQuorum(QuorumSetting setting, DiskLock lock, PendingLog log, RaftTransportService raftService)
+            throws IOException {
         this.setting = setting;
         this.lock = lock;
         this.log = log;
@@ -77,9 +79,19 @@ final class RaftQuorum implements MasterQuorum {
 
     private ClusterDiscovery newDiscovery() throws IOException {
         return new ClusterDiscovery(
-                setting.disk(), setting.directory(), identity, setting.address(), setting.peers(), setting.bootstrap(),
-                SeaweedState.read(setting.disk(), Objects.requireNonNull(setting.directory().getParent())), setting.channels(),
-                setting.threads(), setting.random(), setting.ticker());
+                setting.disk(),
+                setting.directory(),
+                identity,
+                setting.address(),
+                setting.peers(),
+                setting.bootstrap(),
+                SeaweedState.read(
+                        setting.disk(),
+                        Objects.requireNonNull(setting.directory().getParent())),
+                setting.channels(),
+                setting.threads(),
+                setting.random(),
+                setting.ticker());
     }
 
     /**
@@ -91,7 +103,10 @@ final class RaftQuorum implements MasterQuorum {
     static RaftQuorum open(QuorumSetting setting) throws IOException {
         setting.disk().createPrivateDirectory(setting.directory());
         DiskLock lock = StateLock.acquire(
-                setting.disk(), setting.directory(), setting.ticker(), "master " + setting.address().http());
+                setting.disk(),
+                setting.directory(),
+                setting.ticker(),
+                "master " + setting.address().http());
         return open(setting, lock, new PendingLog(), new RaftTransportService());
     }
 
@@ -101,7 +116,8 @@ final class RaftQuorum implements MasterQuorum {
      * @param lock the directory lock; closed with this object, or if this method fails
      * @param log receives the replicated log as its delegate
      */
-    static RaftQuorum open(QuorumSetting setting, DiskLock lock, PendingLog log, RaftTransportService raftService) throws IOException {
+    static RaftQuorum open(QuorumSetting setting, DiskLock lock, PendingLog log, RaftTransportService raftService)
+            throws IOException {
         try {
             RaftQuorum quorum = new RaftQuorum(setting, lock, log, raftService);
             quorum.open();
@@ -128,8 +144,9 @@ final class RaftQuorum implements MasterQuorum {
             if (!state.getClusterId().isEmpty()) migrate(state);
         }
         if (setting.bootstrap() && raft != null) {
-            LOG.warn("-raftBootstrap is ignored, because this master belongs to a cluster. Remove the flag: if the directory is lost"
-                    + " while the other members are down, this master could create a second cluster");
+            LOG.warn(
+                    "-raftBootstrap is ignored, because this master belongs to a cluster. Remove the flag: if the directory is lost"
+                            + " while the other members are down, this master could create a second cluster");
         }
     }
 
@@ -138,10 +155,13 @@ final class RaftQuorum implements MasterQuorum {
      * after an earlier crash the master is still standalone, and after a later one it is a Raft member.
      */
     private void migrate(MasterSnapshot state) throws IOException {
-        LOG.info("The standalone master of cluster {} now uses Raft, so that other masters can join", state.getClusterId());
+        LOG.info(
+                "The standalone master of cluster {} now uses Raft, so that other masters can join",
+                state.getClusterId());
         Disk disk = setting.disk();
         disk.deleteTree(setting.directory().resolve(RAFT));
-        StoredIdentity.Cluster cluster = new StoredIdentity.Cluster(discovery.randomId(), List.of(self()), state.getClusterId(), 0);
+        StoredIdentity.Cluster cluster =
+                new StoredIdentity.Cluster(discovery.randomId(), List.of(self()), state.getClusterId(), 0);
         RaftLog opened = openLog(cluster);
         try {
             StandaloneToRaftMigration.fill(opened, state);
@@ -184,7 +204,8 @@ final class RaftQuorum implements MasterQuorum {
             }
             for (int round = 0; ; round++) {
                 if (!isActiveMember()) rejoinOrLeave(identity.cluster().orElseThrow());
-                else if (round % PEER_CHECK_ROUNDS == 0) checkForeignMasters(identity.cluster().orElseThrow().group());
+                else if (round % PEER_CHECK_ROUNDS == 0)
+                    checkForeignMasters(identity.cluster().orElseThrow().group());
                 TimeUnit.NANOSECONDS.sleep(CHECK_INTERVAL.toNanos());
             }
         } catch (InterruptedException closed) {
@@ -216,8 +237,13 @@ final class RaftQuorum implements MasterQuorum {
         if (found.equals(foreignMasters)) return;
         foreignMasters = found;
         if (found.isEmpty()) return;
-        LOG.warn("This master belongs to cluster {}, but these peers belong to a different one: {}. Clusters are" + " never merged automatically. Remove them from -peers;" + " or choose the cluster to keep, move the volume servers there, delete the state of the other" + " masters, and restart them",
-                log.read(MasterState::clusterId), found);
+        LOG.warn(
+                "This master belongs to cluster {}, but these peers belong to a different one: {}. Clusters are"
+                        + " never merged automatically. Remove them from -peers;"
+                        + " or choose the cluster to keep, move the volume servers there, delete the state of the other"
+                        + " masters, and restart them",
+                log.read(MasterState::clusterId),
+                found);
     }
 
     private static boolean hasFailed(RaftLog opened) {
@@ -229,7 +255,9 @@ final class RaftQuorum implements MasterQuorum {
      * never been a member. The old log is kept in {@code raft.left} until the next removal.
      */
     private void leave(RaftLog opened) throws IOException {
-        LOG.warn("This master is not a member of cluster {}: the leader reports the members {}", log.read(MasterState::clusterId),
+        LOG.warn(
+                "This master is not a member of cluster {}: the leader reports the members {}",
+                log.read(MasterState::clusterId),
                 discovery.masters());
         opened.close();
         Disk disk = setting.disk();
@@ -249,8 +277,14 @@ final class RaftQuorum implements MasterQuorum {
     private RaftLog openLog(StoredIdentity.Cluster cluster) throws IOException {
         boolean alone = setting.peers().size() == 1;
         RaftSettings settings = new RaftSettings(
-                setting.directory().resolve(RAFT), self(), cluster.group(), cluster.founders(), setting.election(), alone);
-        return RaftLog.open(settings, setting.disk(), setting.ticker(), setting.random(), setting.channels(), raftService);
+                setting.directory().resolve(RAFT),
+                self(),
+                cluster.group(),
+                cluster.founders(),
+                setting.election(),
+                alone);
+        return RaftLog.open(
+                settings, setting.disk(), setting.ticker(), setting.random(), setting.channels(), raftService);
     }
 
     private void useLog(RaftLog opened) {
@@ -271,8 +305,10 @@ final class RaftQuorum implements MasterQuorum {
             tailTruncated = false;
             return new Inheritance(false, truncated);
         }
-        if (cluster.clusterId().isEmpty()) throw new IOException("the cluster has no id, and this master is not a founding member");
-        return new Inheritance(ClusterBootstrap.createIfAbsent(log, cluster.clusterId(), cluster.seaweedVolumeId()), false);
+        if (cluster.clusterId().isEmpty())
+            throw new IOException("the cluster has no id, and this master is not a founding member");
+        return new Inheritance(
+                ClusterBootstrap.createIfAbsent(log, cluster.clusterId(), cluster.seaweedVolumeId()), false);
     }
 
     @Override
@@ -303,7 +339,8 @@ final class RaftQuorum implements MasterQuorum {
     private String leader() {
         return switch (log.leadership()) {
             case Leadership.Leading _ -> setting.address().withBothPorts();
-            case Leadership.Following(var _, var leader) -> leader.map(ServerAddress::withBothPorts).orElse("");
+            case Leadership.Following(var _, var leader) ->
+                leader.map(ServerAddress::withBothPorts).orElse("");
             case Leadership.Failed _ -> "";
         };
     }
@@ -311,8 +348,11 @@ final class RaftQuorum implements MasterQuorum {
     @Override
     public JoinResponse admit(MasterMember newcomer, List<ServerAddress> peers) {
         RaftLog opened = raft;
-        return opened != null ? admission.admit(opened, newcomer, peers)
-                : JoinResponse.newBuilder().setRefusal(setting.address().http() + " does not belong to a cluster yet").build();
+        return opened != null
+                ? admission.admit(opened, newcomer, peers)
+                : JoinResponse.newBuilder()
+                        .setRefusal(setting.address().http() + " does not belong to a cluster yet")
+                        .build();
     }
 
     @Override
@@ -322,14 +362,17 @@ final class RaftQuorum implements MasterQuorum {
 
     private RaftLog opened() {
         RaftLog opened = raft;
-        if (opened == null) throw new IllegalStateException(setting.address().http() + " does not belong to a cluster yet");
+        if (opened == null)
+            throw new IllegalStateException(setting.address().http() + " does not belong to a cluster yet");
         return opened;
     }
 
     @Override
     public List<ServerAddress> members() {
         RaftLog opened = raft;
-        List<ServerAddress> members = opened == null ? List.of() : opened.members().stream().map(MasterMember::address).toList();
+        List<ServerAddress> members = opened == null
+                ? List.of()
+                : opened.members().stream().map(MasterMember::address).toList();
         return members.isEmpty() ? discovery.masters() : members;
     }
 
@@ -337,7 +380,9 @@ final class RaftQuorum implements MasterQuorum {
     public String waitReason() {
         if (!failure.isEmpty()) return failure;
         if (!isActiveMember()) return discovery.waitReason();
-        return foreignMasters.isEmpty() ? "" : "operator action required: -peers lists masters of another cluster, " + foreignMasters;
+        return foreignMasters.isEmpty()
+                ? ""
+                : "operator action required: -peers lists masters of another cluster, " + foreignMasters;
     }
 
     private boolean isActiveMember() {

@@ -7,7 +7,6 @@ import dev.kelpfs.consensus.bootstrap.Endorsement;
 import dev.kelpfs.consensus.bootstrap.MemberChanges;
 import dev.kelpfs.consensus.bootstrap.StandaloneToRaftMigration;
 import dev.kelpfs.consensus.bootstrap.StoredIdentity;
-import dev.kelpfs.consensus.membership.PendingLog;
 import dev.kelpfs.consensus.raft.MasterMember;
 import dev.kelpfs.consensus.raft.RaftTransportService;
 import dev.kelpfs.consensus.state.Leadership;
@@ -42,6 +41,7 @@ final class StandaloneQuorum implements MasterQuorum {
     private final boolean founded;
     private final boolean tailTruncated;
     private final AtomicBoolean started = new AtomicBoolean();
+
     @GuardedBy("this")
     private LocalLog localLog;
     /** Null until another master is added. Set once, while holding {@code this}. */
@@ -64,13 +64,17 @@ final class StandaloneQuorum implements MasterQuorum {
     static StandaloneQuorum open(QuorumSetting setting) throws IOException {
         Optional<Endorsement> endorsement = Endorsement.read(setting.disk(), setting.directory());
         if (endorsement.isPresent()) {
-            throw new IOException(setting.directory() + " has endorsed " + endorsement.get().founder().address().http() + " as the founder of a cluster, so this master cannot run standalone;" + " start it with -peers listing both. " + endorsement.get().revocationInstructions(setting.address()));
+            throw new IOException(setting.directory() + " has endorsed "
+                    + endorsement.get().founder().address().http()
+                    + " as the founder of a cluster, so this master cannot run standalone;"
+                    + " start it with -peers listing both. "
+                    + endorsement.get().revocationInstructions(setting.address()));
         }
         Path parent = Objects.requireNonNull(setting.directory().getParent());
         LocalLog log = openLog(setting);
         try {
-            return new StandaloneQuorum(setting, log,
-                    ClusterBootstrap.createIfAbsent(log, setting.disk(), parent, setting.random()));
+            return new StandaloneQuorum(
+                    setting, log, ClusterBootstrap.createIfAbsent(log, setting.disk(), parent, setting.random()));
         } catch (IOException | RuntimeException failed) {
             log.close();
             throw failed;
@@ -79,7 +83,10 @@ final class StandaloneQuorum implements MasterQuorum {
 
     private static LocalLog openLog(QuorumSetting setting) throws IOException {
         return LocalLog.open(
-                setting.disk(), setting.directory(), setting.ticker(), "master " + setting.address().http());
+                setting.disk(),
+                setting.directory(),
+                setting.ticker(),
+                "master " + setting.address().http());
     }
 
     /**
@@ -99,7 +106,11 @@ final class StandaloneQuorum implements MasterQuorum {
         } catch (IOException | RuntimeException failed) {
             if (StoredIdentity.isClusterMember(setting.disk(), setting.directory())) {
                 // Commands written to the local log from now on would be lost after a restart.
-                throw new IOException("the disk failed in the last step of the Raft migration, so this master may be either" + " standalone or a Raft member; it will commit nothing further;" + " repair the disk and restart it", failed);
+                throw new IOException(
+                        "the disk failed in the last step of the Raft migration, so this master may be either"
+                                + " standalone or a Raft member; it will commit nothing further;"
+                                + " repair the disk and restart it",
+                        failed);
             }
             localLog = openLog(setting);
             log.setLog(localLog);
@@ -149,24 +160,35 @@ final class StandaloneQuorum implements MasterQuorum {
         RaftQuorum raft = raftQuorum;
         if (raft != null) return raft.admit(newcomer, peers);
         if (AutomaticAdmission.listsWholeCluster(newcomer.address(), peers, members())) {
-            LOG.info("Master {} was started with -peers {}; converting this standalone master into the first member" + " of that cluster",
-                    newcomer.address().http(), peers.stream().map(ServerAddress::http).toList());
+            LOG.info(
+                    "Master {} was started with -peers {}; converting this standalone master into the first member"
+                            + " of that cluster",
+                    newcomer.address().http(),
+                    peers.stream().map(ServerAddress::http).toList());
             return migrateFor(newcomer);
         }
         return JoinResponse.newBuilder()
-                .setRefusal(setting.address().http() + " is a standalone master; " + BootstrapDecision.joinInstructions(newcomer.address()))
-                .setNeedsAPerson(true).build();
+                .setRefusal(setting.address().http() + " is a standalone master; "
+                        + BootstrapDecision.joinInstructions(newcomer.address()))
+                .setNeedsAPerson(true)
+                .build();
     }
 
     /** Migrates to Raft and rejects the request, so that the newcomer retries and finds a cluster that it can join. */
     private JoinResponse migrateFor(MasterMember newcomer) {
         try {
             migrateToRaft();
-            return JoinResponse.newBuilder().setRefusal(setting.address().http() + " has just converted to a multi-master cluster").build();
+            return JoinResponse.newBuilder()
+                    .setRefusal(setting.address().http() + " has just converted to a multi-master cluster")
+                    .build();
         } catch (IOException failed) {
-            LOG.error("Master {} cannot join: failed to convert this standalone master to a Raft cluster",
-                    newcomer.address().http(), failed);
-            return JoinResponse.newBuilder().setRefusal(String.valueOf(failed.getMessage())).build();
+            LOG.error(
+                    "Master {} cannot join: failed to convert this standalone master to a Raft cluster",
+                    newcomer.address().http(),
+                    failed);
+            return JoinResponse.newBuilder()
+                    .setRefusal(String.valueOf(failed.getMessage()))
+                    .build();
         }
     }
 
@@ -178,15 +200,18 @@ final class StandaloneQuorum implements MasterQuorum {
     private final class Changes implements MemberChanges {
         @Override
         public void add(ServerAddress newcomer) throws IOException, InterruptedException {
-            if (newcomer.isSameServer(setting.address())) throw new IOException(newcomer.http() + " is this master's own address");
-            if (raftQuorum == null) StandaloneToRaftMigration.check(setting.channels(), newcomer, setting.address(),
-                    log.read(MasterState::clusterId));
+            if (newcomer.isSameServer(setting.address()))
+                throw new IOException(newcomer.http() + " is this master's own address");
+            if (raftQuorum == null)
+                StandaloneToRaftMigration.check(
+                        setting.channels(), newcomer, setting.address(), log.read(MasterState::clusterId));
             migrateToRaft().changes().add(newcomer);
         }
 
         @Override
         public void remove(ServerAddress member) throws IOException {
-            requireRaft("the only master cannot be removed; all cluster state would be lost").remove(member);
+            requireRaft("the only master cannot be removed; all cluster state would be lost")
+                    .remove(member);
         }
 
         @Override
@@ -199,7 +224,8 @@ final class StandaloneQuorum implements MasterQuorum {
             return requireRaft(NO_OTHER).transfer();
         }
 
-        private static final String NO_OTHER = "this is the only master, so leadership cannot be transferred; add another with cluster.raft.add";
+        private static final String NO_OTHER =
+                "this is the only master, so leadership cannot be transferred; add another with cluster.raft.add";
 
         private MemberChanges requireRaft(String errorMessage) throws IOException {
             RaftQuorum raft = raftQuorum;

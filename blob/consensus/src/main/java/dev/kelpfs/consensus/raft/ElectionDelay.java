@@ -21,11 +21,13 @@ public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos
     static final Duration MAX = Duration.ofSeconds(5);
     /** The delay after the first two leader changes in quick succession. */
     static final Duration INITIAL = Duration.ofMillis(600);
+
     static final Duration HALF_LIFE = Duration.ofSeconds(30);
     /** Leader changes within this window are assumed to have a common cause. */
     static final Duration FLAPPING_WINDOW = Duration.ofMinutes(1);
     /** Shorter pauses are normal. */
     static final Duration MIN_PAUSE = Duration.ofMillis(150);
+
     private static final int MAX_HALVINGS = 62;
 
     /** Returns the delay at the given time. */

@@ -40,15 +40,20 @@ final class FastElection {
 
     /** Waits for this master's turn and starts an election, unless a new leader or term has appeared by then. */
     void electInTurn(LeaderProbe.Followed lost) {
-        List<RaftPeerId> survivors = division.getRaftConf().getCurrentPeers().stream().map(RaftPeer::getId)
-                .filter(id -> !id.equals(lost.leader())).sorted(Comparator.comparing(RaftPeerId::toString)).toList();
+        List<RaftPeerId> survivors = division.getRaftConf().getCurrentPeers().stream()
+                .map(RaftPeer::getId)
+                .filter(id -> !id.equals(lost.leader()))
+                .sorted(Comparator.comparing(RaftPeerId::toString))
+                .toList();
         int turn = survivors.indexOf(self);
         if (turn < 0) return;
         try {
             Thread.sleep(STAGGER.toMillis() * turn);
             DivisionInfo info = division.getInfo();
             if (info.getCurrentTerm() != lost.term() || !lost.leader().equals(info.getLeaderId())) return;
-            LOG.info("Leader {} has exited; starting an election", MasterMember.of(lost.leader()).address());
+            LOG.info(
+                    "Leader {} has exited; starting an election",
+                    MasterMember.of(lost.leader()).address());
             startElection(lost.leader());
         } catch (IOException | RuntimeException rejected) {
             LOG.info("No early election, waiting for the election timeout: {}", rejected.getMessage());
@@ -68,7 +73,8 @@ final class FastElection {
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
                         .setRequestorId(leader.toByteString())
                         .setReplyId(self.toByteString())
-                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(division.getGroup().getGroupId())))
+                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                                division.getGroup().getGroupId())))
                 .setLeaderLastEntry(last.toProto())
                 .build());
     }

@@ -45,7 +45,8 @@ public final class GrpcRpcType implements RpcType {
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
             wiring.tolerance().addFollower(follower);
-            return ServerFactory.super.newLogAppender(new HeartbeatPacedDivision(server, wiring.heartbeat()), leader, follower);
+            return ServerFactory.super.newLogAppender(
+                    new HeartbeatPacedDivision(server, wiring.heartbeat()), leader, follower);
         }
 
         @Override

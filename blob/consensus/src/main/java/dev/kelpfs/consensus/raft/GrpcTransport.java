@@ -51,8 +51,12 @@ final class GrpcTransport implements RaftServerRpc {
      * @param heartbeat the maximum interval between a leader's calls to a follower
      */
     record Wiring(
-            RpcChannels channels, RaftTransportService service, LeadershipLease<RaftPeerId> lease, SilenceTolerance tolerance,
-            Duration callTimeout, Duration heartbeat) {}
+            RpcChannels channels,
+            RaftTransportService service,
+            LeadershipLease<RaftPeerId> lease,
+            SilenceTolerance tolerance,
+            Duration callTimeout,
+            Duration heartbeat) {}
 
     GrpcTransport(RpcType type, RaftServer server, Wiring wiring) {
         this.type = type;
@@ -92,8 +96,10 @@ final class GrpcTransport implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return RequestVoteReplyProto.parseFrom(
-                call(request.getServerRequest().getReplyId(), RaftMessages.of(RaftMessageKind.REQUEST_VOTE, request), wiring.callTimeout));
+        return RequestVoteReplyProto.parseFrom(call(
+                request.getServerRequest().getReplyId(),
+                RaftMessages.of(RaftMessageKind.REQUEST_VOTE, request),
+                wiring.callTimeout));
     }
 
     @Override
@@ -107,7 +113,8 @@ final class GrpcTransport implements RaftServerRpc {
             AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(
                     call(to, RaftMessages.of(RaftMessageKind.APPEND_ENTRIES, request), wiring.callTimeout));
             hasResponded = true;
-            if (reply.getResult() != AppendResult.NOT_LEADER) wiring.lease.responded(follower, request.getLeaderTerm(), sent);
+            if (reply.getResult() != AppendResult.NOT_LEADER)
+                wiring.lease.responded(follower, request.getLeaderTerm(), sent);
             return reply;
         } finally {
             wiring.tolerance.called(follower, hasResponded);
@@ -116,15 +123,19 @@ final class GrpcTransport implements RaftServerRpc {
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-        return InstallSnapshotReplyProto.parseFrom(
-                call(request.getServerRequest().getReplyId(), RaftMessages.of(RaftMessageKind.INSTALL_SNAPSHOT, request), SNAPSHOT_TIMEOUT));
+        return InstallSnapshotReplyProto.parseFrom(call(
+                request.getServerRequest().getReplyId(),
+                RaftMessages.of(RaftMessageKind.INSTALL_SNAPSHOT, request),
+                SNAPSHOT_TIMEOUT));
     }
 
     @Override
-    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) throws IOException {
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
         return StartLeaderElectionReplyProto.parseFrom(call(
                 request.getServerRequest().getReplyId(),
-                RaftMessages.of(RaftMessageKind.START_LEADER_ELECTION, request), wiring.callTimeout));
+                RaftMessages.of(RaftMessageKind.START_LEADER_ELECTION, request),
+                wiring.callTimeout));
     }
 
     private byte[] call(ByteString peer, RaftMessage request, Duration timeout) throws IOException {
@@ -132,10 +143,13 @@ final class GrpcTransport implements RaftServerRpc {
         ManagedChannel channel = wiring.channels.to(to);
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
         try {
-            return ClientCalls.blockingUnaryCall(channel, RaftTransportGrpc.getExchangeMethod(), options, request).getBody().toByteArray();
+            return ClientCalls.blockingUnaryCall(channel, RaftTransportGrpc.getExchangeMethod(), options, request)
+                    .getBody()
+                    .toByteArray();
         } catch (StatusRuntimeException failed) {
             if (Thread.interrupted()) throw new InterruptedIOException("interrupted while calling master " + to);
-            throw new IOException("master " + to + " did not respond: " + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new IOException(
+                    "master " + to + " did not respond: " + GrpcStatusText.of(failed.getStatus()), failed);
         }
     }
 }

@@ -41,8 +41,10 @@ public final class JmxRegistrationBypass extends MBeanServerBuilder {
     @Override
     public MBeanServer newMBeanServer(String defaultDomain, MBeanServer outer, MBeanServerDelegate delegate) {
         boolean forConsensus = StackWalker.getInstance()
-                .walk(callers -> callers.anyMatch(caller -> caller.getClassName().startsWith(CONSENSUS)));
-        if (forConsensus) throw new IllegalStateException("JMX is disabled for Raft; its metrics are available at /cluster/status");
+                .walk(callers ->
+                        callers.anyMatch(caller -> caller.getClassName().startsWith(CONSENSUS)));
+        if (forConsensus)
+            throw new IllegalStateException("JMX is disabled for Raft; its metrics are available at /cluster/status");
         return super.newMBeanServer(defaultDomain, outer, delegate);
     }
 }

@@ -26,6 +26,7 @@ final class LeaderProbe implements AutoCloseable {
     private final RpcChannels channels;
     private final Duration callTimeout;
     private final Consumer<Followed> onProcessGone;
+
     @GuardedBy("this")
     private @Nullable Followed watched;
 

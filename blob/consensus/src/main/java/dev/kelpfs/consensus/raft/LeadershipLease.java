@@ -39,8 +39,12 @@ public final class LeadershipLease<M> {
 
     /** Records that a follower responded to a message sent in this term at {@code sentNanos}. */
     public void responded(M follower, long term, long sentNanos) {
-        responses.merge(follower, new Response(term, sentNanos), (old, fresh) ->
-                fresh.term > old.term || (fresh.term == old.term && fresh.sentNanos - old.sentNanos > 0) ? fresh : old);
+        responses.merge(
+                follower,
+                new Response(term, sentNanos),
+                (old, fresh) -> fresh.term > old.term || (fresh.term == old.term && fresh.sentNanos - old.sentNanos > 0)
+                        ? fresh
+                        : old);
     }
 
     /**
@@ -56,7 +60,8 @@ public final class LeadershipLease<M> {
     List<M> latestFirst(Collection<M> followers) {
         return followers.stream()
                 .filter(responses::containsKey)
-                .sorted(Comparator.comparingLong(follower -> ticker.nanos() - Objects.requireNonNull(responses.get(follower)).sentNanos))
+                .sorted(Comparator.comparingLong(
+                        follower -> ticker.nanos() - Objects.requireNonNull(responses.get(follower)).sentNanos))
                 .toList();
     }
 
@@ -66,7 +71,8 @@ public final class LeadershipLease<M> {
         int supporters = 0;
         for (M member : members) {
             Response last = responses.get(member);
-            if (member.equals(leader) || (last != null && last.term == term && now - last.sentNanos < nanos)) supporters++;
+            if (member.equals(leader) || (last != null && last.term == term && now - last.sentNanos < nanos))
+                supporters++;
         }
         return supporters > members.size() / 2;
     }

@@ -18,7 +18,8 @@ public record MasterMember(ServerAddress address, String incarnation) {
 
     public MasterMember {
         if (incarnation.isEmpty() || incarnation.indexOf(SEPARATOR) >= 0) {
-            throw new IllegalArgumentException("incarnation must be non-empty and contain no slash, got \"" + incarnation + "\"");
+            throw new IllegalArgumentException(
+                    "incarnation must be non-empty and contain no slash, got \"" + incarnation + "\"");
         }
     }
 
@@ -31,11 +32,16 @@ public record MasterMember(ServerAddress address, String incarnation) {
         String text = id.toString();
         int separator = text.lastIndexOf(SEPARATOR);
         if (separator < 0) throw new IllegalArgumentException("invalid master id: " + text);
-        return new MasterMember(ServerAddress.parse(text.substring(0, separator).replace(COLON_SUBSTITUTE, ':')), text.substring(separator + 1));
+        return new MasterMember(
+                ServerAddress.parse(text.substring(0, separator).replace(COLON_SUBSTITUTE, ':')),
+                text.substring(separator + 1));
     }
 
     public RaftMember message() {
-        return RaftMember.newBuilder().setAddress(address.withBothPorts()).setIncarnation(incarnation).build();
+        return RaftMember.newBuilder()
+                .setAddress(address.withBothPorts())
+                .setIncarnation(incarnation)
+                .build();
     }
 
     RaftPeerId id() {
@@ -48,7 +54,9 @@ public record MasterMember(ServerAddress address, String incarnation) {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof MasterMember that && address.equals(that.address) && incarnation.equals(that.incarnation);
+        return other instanceof MasterMember that
+                && address.equals(that.address)
+                && incarnation.equals(that.incarnation);
     }
 
     @Override

@@ -53,6 +53,7 @@ final class MasterStateMachine extends BaseStateMachine {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
     private final ReentrantLock lock = new ReentrantLock();
+
     @GuardedBy("guard")
     private MasterState state = new MasterState();
     /**
@@ -129,7 +130,8 @@ final class MasterStateMachine extends BaseStateMachine {
         SingleFileSnapshotInfo snapshot = storage.loadLatestSnapshot();
         latestSnapshot = snapshot;
         if (snapshot == null) return;
-        MasterState loaded = MasterState.restore(SnapshotFile.read(disk, snapshot.getFile().getPath()));
+        MasterState loaded =
+                MasterState.restore(SnapshotFile.read(disk, snapshot.getFile().getPath()));
         lock.lock();
         try {
             state = loaded;
@@ -150,7 +152,8 @@ final class MasterStateMachine extends BaseStateMachine {
         ApplyResult applied;
         try {
             if (applyFailed) throw new IOException("an earlier command could not be applied");
-            MasterCommand command = MasterCommand.parseFrom(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+            MasterCommand command = MasterCommand.parseFrom(
+                    entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
             lock.lock();
             try {
                 applied = state.apply(state.appliedIndex() + 1, command);
@@ -158,7 +161,9 @@ final class MasterStateMachine extends BaseStateMachine {
                 lock.unlock();
             }
         } catch (InvalidProtocolBufferException unreadable) {
-            return fail("log entry " + entry.getIndex() + " is not a valid command: " + unreadable.getMessage(), unreadable);
+            return fail(
+                    "log entry " + entry.getIndex() + " is not a valid command: " + unreadable.getMessage(),
+                    unreadable);
         } catch (IOException newer) {
             return fail(String.valueOf(newer.getMessage()), newer);
         }
@@ -186,7 +191,8 @@ final class MasterStateMachine extends BaseStateMachine {
         if (applyFailed) throw new IOException("a log entry could not be applied");
         TermIndex last = getLastAppliedTermIndex();
         SingleFileSnapshotInfo before = latestSnapshot;
-        if (before != null && !isDue(last.getIndex() - before.getIndex(), before.getFile().getFileSize())) return NO_SNAPSHOT;
+        if (before != null
+                && !isDue(last.getIndex() - before.getIndex(), before.getFile().getFileSize())) return NO_SNAPSHOT;
         MasterSnapshot snapshot = read(MasterState::snapshot);
         File file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
         SnapshotFile.write(disk, file.toPath(), snapshot);

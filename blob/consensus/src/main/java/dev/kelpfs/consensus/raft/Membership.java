@@ -29,6 +29,7 @@ public final class Membership {
      * another entry arrives. The delay doubles each time, up to {@link #MAX_EMPTY_ENTRY_DELAY}.
      */
     private static final Duration EMPTY_ENTRY_DELAY = Duration.ofMillis(50);
+
     private static final Duration MAX_EMPTY_ENTRY_DELAY = Duration.ofSeconds(1);
     /** Maximum number of such empty entries. By then the quorum must be lost, and more would only fill the log. */
     private static final int MAX_EMPTY_ENTRIES = 60;
@@ -49,7 +50,13 @@ public final class Membership {
      *
      * @param appendEmpty appends an empty entry without blocking
      */
-    Membership(RaftServer server, RaftGroupId group, MasterMember self, ClientId client, AtomicLong callIds, Runnable appendEmpty) {
+    Membership(
+            RaftServer server,
+            RaftGroupId group,
+            MasterMember self,
+            ClientId client,
+            AtomicLong callIds,
+            Runnable appendEmpty) {
         this.server = server;
         this.group = group;
         this.self = self;
@@ -68,7 +75,10 @@ public final class Membership {
      */
     public void change(List<MasterMember> before, List<MasterMember> after) throws IOException {
         check(awaitReply(server.setConfigurationAsync(new SetConfigurationRequest(
-                client, self.id(), group, callIds.incrementAndGet(),
+                client,
+                self.id(),
+                group,
+                callIds.incrementAndGet(),
                 SetConfigurationRequest.Arguments.newBuilder()
                         .setServersInCurrentConf(peers(before))
                         .setServersInNewConf(peers(after))
@@ -88,9 +98,11 @@ public final class Membership {
                 if (delayMillis == MAX_EMPTY_ENTRY_DELAY.toMillis()) continue;
                 delayMillis = Math.min(2 * delayMillis, MAX_EMPTY_ENTRY_DELAY.toMillis());
                 if (delayMillis < MAX_EMPTY_ENTRY_DELAY.toMillis()) continue;
-                LOG.info("The membership change is taking a long time; if it does not finish, check that a majority" + " of the masters is up");
+                LOG.info("The membership change is taking a long time; if it does not finish, check that a majority"
+                        + " of the masters is up");
             }
-            throw new IOException("the membership change did not complete within a minute, but may still do so;" + " make sure that a majority of the masters is up, and check the members with cluster.raft.ps");
+            throw new IOException("the membership change did not complete within a minute, but may still do so;"
+                    + " make sure that a majority of the masters is up, and check the members with cluster.raft.ps");
         } catch (ExecutionException failed) {
             Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
             throw new IOException(String.valueOf(cause.getMessage()), cause);
@@ -148,6 +160,7 @@ public final class Membership {
     private static void check(RaftClientReply reply) throws IOException {
         if (reply.isSuccess()) return;
         RaftException reason = reply.getException();
-        throw new IOException(reason == null ? "the masters rejected the change" : String.valueOf(reason.getMessage()), reason);
+        throw new IOException(
+                reason == null ? "the masters rejected the change" : String.valueOf(reason.getMessage()), reason);
     }
 }

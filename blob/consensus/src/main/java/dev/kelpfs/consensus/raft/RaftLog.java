@@ -65,7 +65,7 @@ public final class RaftLog implements StateLog {
     static {
         // Register a no-op reporter. Otherwise the library exports its metrics over JMX, which slows every startup and
         // is never read.
-        MetricRegistries.global().addReporterRegistration(_ -> { }, _ -> { });
+        MetricRegistries.global().addReporterRegistration(_ -> {}, _ -> {});
     }
 
     private final RaftSettings settings;
@@ -80,10 +80,12 @@ public final class RaftLog implements StateLog {
     private final RaftServer.Division division;
     private final Ticker ticker;
     private final Thread watch = Thread.ofVirtual().name("kelp-raft-watch").unstarted(this::watch);
-    private final Thread warmUp = Thread.ofPlatform().daemon().name("kelp-raft-warm-up").unstarted(this::warmUp);
+    private final Thread warmUp =
+            Thread.ofPlatform().daemon().name("kelp-raft-warm-up").unstarted(this::warmUp);
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition mayHaveChanged = lock.newCondition();
+
     @GuardedBy("lock")
     private boolean changed;
     /** Called by the watcher thread, and once by the thread that adds a listener. */
@@ -102,7 +104,11 @@ public final class RaftLog implements StateLog {
     private record Lost(LeaderProbe.Followed leader, long sinceNanos) {}
 
     private RaftLog(
-            RaftSettings settings, Disk disk, Ticker ticker, RandomGenerator random, RpcChannels channels,
+            RaftSettings settings,
+            Disk disk,
+            Ticker ticker,
+            RandomGenerator random,
+            RpcChannels channels,
             RaftTransportService transportService)
             throws IOException {
         this.settings = settings;
@@ -113,18 +119,25 @@ public final class RaftLog implements StateLog {
         this.lease = new LeadershipLease<>(ticker, settings.election().min());
         this.tolerance = new SilenceTolerance(ticker, settings.election().heartbeat());
         GrpcTransport.Wiring wiring = new GrpcTransport.Wiring(
-                channels, transportService, lease, tolerance, settings.election().max().plus(settings.election().max()),
+                channels,
+                transportService,
+                lease,
+                tolerance,
+                settings.election().max().plus(settings.election().max()),
                 settings.election().heartbeat());
         this.server = RaftServer.newBuilder()
                 .setServerId(settings.self().id())
                 .setStateMachine(state)
-                .setGroup(RaftGroup.valueOf(group, settings.founders().stream().map(MasterMember::peer).toArray(RaftPeer[]::new)))
+                .setGroup(RaftGroup.valueOf(
+                        group,
+                        settings.founders().stream().map(MasterMember::peer).toArray(RaftPeer[]::new)))
                 .setProperties(RaftProperties.of(settings))
                 .setParameters(GrpcRpcType.parameters(wiring))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();
         this.division = server.getDivision(group);
-        FastElection election = new FastElection(server, division, settings.self().id());
+        FastElection election =
+                new FastElection(server, division, settings.self().id());
         this.probe = new LeaderProbe(channels, wiring.callTimeout(), gone -> {
             lost = new Lost(gone, ticker.nanos());
             tolerance.leaderIsGone();
@@ -140,7 +153,11 @@ public final class RaftLog implements StateLog {
      * @throws IOException if the directory cannot be read or is in use
      */
     public static RaftLog open(
-            RaftSettings settings, Disk disk, Ticker ticker, RandomGenerator random, RpcChannels channels,
+            RaftSettings settings,
+            Disk disk,
+            Ticker ticker,
+            RandomGenerator random,
+            RpcChannels channels,
             RaftTransportService transportService)
             throws IOException {
         disk.createPrivateDirectory(settings.directory());
@@ -167,7 +184,9 @@ public final class RaftLog implements StateLog {
             MethodHandles.lookup().ensureInitialized(SegmentedRaftLogOutputStream.class);
             StartupQuietPeriod.await(this, ticker);
             for (int i = 0; i < WARM_UP_COMMANDS && leadership instanceof Leadership.Following; i++) {
-                propose(StateCommands.changeRegistry(ChangeRegistry.getDefaultInstance())).exceptionally(_ -> null).join();
+                propose(StateCommands.changeRegistry(ChangeRegistry.getDefaultInstance()))
+                        .exceptionally(_ -> null)
+                        .join();
             }
         } catch (IllegalAccessException | RuntimeException failure) {
             LOG.debug("Raft log warm-up failed", failure);
@@ -182,7 +201,8 @@ public final class RaftLog implements StateLog {
         if (tooLarge.isPresent()) return CompletableFuture.failedFuture(tooLarge.get());
         CompletableFuture<ApplyResult> result = new CompletableFuture<>();
         try {
-            server.submitClientRequestAsync(request(command)).whenComplete((reply, failed) -> finish(result, reply, failed));
+            server.submitClientRequestAsync(request(command))
+                    .whenComplete((reply, failed) -> finish(result, reply, failed));
         } catch (IOException rejected) {
             result.completeExceptionally(new NotCommittedException(String.valueOf(rejected.getMessage()), rejected));
         }
@@ -204,7 +224,9 @@ public final class RaftLog implements StateLog {
         if (failed != null) {
             result.completeExceptionally(new NotCommittedException(String.valueOf(failed.getMessage()), failed));
         } else if (!reply.isSuccess()) {
-            String reason = reply.getException() == null ? "no reason given" : String.valueOf(reply.getException().getMessage());
+            String reason = reply.getException() == null
+                    ? "no reason given"
+                    : String.valueOf(reply.getException().getMessage());
             result.completeExceptionally(new NotCommittedException(reason, reply.getException()));
         } else {
             result.complete(MasterStateMachine.applied(reply.getMessage()));
@@ -223,7 +245,8 @@ public final class RaftLog implements StateLog {
 
     @Override
     public boolean holdsLease() {
-        return leadership instanceof Leadership.Leading(long term) && lease.isValid(settings.self().id(), voters(), term);
+        return leadership instanceof Leadership.Leading(long term)
+                && lease.isValid(settings.self().id(), voters(), term);
     }
 
     @Override
@@ -236,7 +259,8 @@ public final class RaftLog implements StateLog {
 
     @Override
     public List<MemberProgress> progress() {
-        return ReplicationProgress.of(division, settings.self().id(), lease, settings.election().heartbeat());
+        return ReplicationProgress.of(
+                division, settings.self().id(), lease, settings.election().heartbeat());
     }
 
     /** Returns the voting members, as known to this master. */
@@ -251,7 +275,10 @@ public final class RaftLog implements StateLog {
     public List<MasterMember> membersBeforeAndAfter() {
         RaftConfiguration now = division.getRaftConf();
         return Stream.concat(now.getCurrentPeers().stream(), now.getPreviousPeers().stream())
-                .map(RaftPeer::getId).distinct().map(MasterMember::of).toList();
+                .map(RaftPeer::getId)
+                .distinct()
+                .map(MasterMember::of)
+                .toList();
     }
 
     public MasterMember self() {
@@ -260,18 +287,26 @@ public final class RaftLog implements StateLog {
 
     /** Returns the other members that have responded, most recent first. */
     public List<MasterMember> others() {
-        List<RaftPeerId> others = voters().stream().filter(id -> !id.equals(settings.self().id())).toList();
+        List<RaftPeerId> others =
+                voters().stream().filter(id -> !id.equals(settings.self().id())).toList();
         return lease.latestFirst(others).stream().map(MasterMember::of).toList();
     }
 
     /** Returns the handler for membership and leadership changes, which only the leader can perform. */
     public Membership membership() {
-        return new Membership(server, group, settings.self(), client, callIds,
+        return new Membership(
+                server,
+                group,
+                settings.self(),
+                client,
+                callIds,
                 () -> propose(StateCommands.changeRegistry(ChangeRegistry.getDefaultInstance())));
     }
 
     private List<RaftPeerId> voters() {
-        return division.getRaftConf().getCurrentPeers().stream().map(RaftPeer::getId).toList();
+        return division.getRaftConf().getCurrentPeers().stream()
+                .map(RaftPeer::getId)
+                .toList();
     }
 
     private void schedulePoll() {
@@ -299,7 +334,8 @@ public final class RaftLog implements StateLog {
                 lock.lock();
                 try {
                     if (!changed) {
-                        mayHaveChanged.await((settled ? POLL_INTERVAL : FAST_POLL_INTERVAL).toNanos(), TimeUnit.NANOSECONDS);
+                        mayHaveChanged.await(
+                                (settled ? POLL_INTERVAL : FAST_POLL_INTERVAL).toNanos(), TimeUnit.NANOSECONDS);
                     }
                     if (changed) lastChange = ticker.nanos();
                     changed = false;
@@ -334,7 +370,8 @@ public final class RaftLog implements StateLog {
      */
     @GuardedBy("listeners")
     private void noteLeader(Leadership now) {
-        boolean isKnown = now instanceof Leadership.Leading || (now instanceof Leadership.Following(var _, var leader) && leader.isPresent());
+        boolean isKnown = now instanceof Leadership.Leading
+                || (now instanceof Leadership.Following(var _, var leader) && leader.isPresent());
         if (!isKnown || now.term() == leaderTerm) return;
         Lost last = lost;
         if (leaderTerm > 0 && (last == null || last.leader.term() != leaderTerm)) tolerance.leaderChanged();
@@ -344,11 +381,14 @@ public final class RaftLog implements StateLog {
     private Leadership current() {
         DivisionInfo info = division.getInfo();
         long term = info.getCurrentTerm();
-        if (failure.isEmpty() && !info.isAlive()) failure = "its log was closed after a failure; see the preceding log lines for the cause";
+        if (failure.isEmpty() && !info.isAlive())
+            failure = "its log was closed after a failure; see the preceding log lines for the cause";
         if (!failure.isEmpty()) return new Leadership.Failed(term, failure);
         if (info.isLeader()) {
             // A leader that has not yet applied all entries from earlier terms has stale state.
-            return info.isLeaderReady() ? new Leadership.Leading(term) : new Leadership.Following(term, Optional.empty());
+            return info.isLeaderReady()
+                    ? new Leadership.Leading(term)
+                    : new Leadership.Following(term, Optional.empty());
         }
         RaftPeerId leader = info.getLeaderId();
         if (leader != null && !leader.equals(settings.self().id())) {
@@ -356,8 +396,11 @@ public final class RaftLog implements StateLog {
             if (isLost(followed)) return new Leadership.Following(term, Optional.empty());
             probe.follow(followed);
         }
-        return new Leadership.Following(term, leader == null ? Optional.<ServerAddress>empty()
-                : Optional.of(MasterMember.of(leader).address()));
+        return new Leadership.Following(
+                term,
+                leader == null
+                        ? Optional.<ServerAddress>empty()
+                        : Optional.of(MasterMember.of(leader).address()));
     }
 
     /**
@@ -366,7 +409,9 @@ public final class RaftLog implements StateLog {
      */
     private boolean isLost(LeaderProbe.Followed leader) {
         Lost last = lost;
-        return last != null && leader.equals(last.leader) && ticker.since(last.sinceNanos).compareTo(FAST_POLL_TIME) < 0;
+        return last != null
+                && leader.equals(last.leader)
+                && ticker.since(last.sinceNanos).compareTo(FAST_POLL_TIME) < 0;
     }
 
     /** Transfers leadership to avoid an election timeout, then leaves the Raft group. */
@@ -412,7 +457,8 @@ public final class RaftLog implements StateLog {
             }
             // Retry if the term has changed, which means that the chosen master lost its election and this one was
             // re-elected.
-        } while (division.getInfo().getCurrentTerm() != term && ticker.since(startNanos).compareTo(TRANSFER_TIMEOUT) < 0);
+        } while (division.getInfo().getCurrentTerm() != term
+                && ticker.since(startNanos).compareTo(TRANSFER_TIMEOUT) < 0);
         LOG.info("Failed to transfer leadership before shutdown; {}", reason);
     }
 }

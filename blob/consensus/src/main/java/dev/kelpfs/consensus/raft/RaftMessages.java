@@ -23,7 +23,10 @@ final class RaftMessages {
     private RaftMessages() {}
 
     static RaftMessage of(RaftMessageKind kind, MessageLite message) {
-        return RaftMessage.newBuilder().setKind(kind).setBody(UnsafeByteOperations.unsafeWrap(message.toByteArray())).build();
+        return RaftMessage.newBuilder()
+                .setKind(kind)
+                .setBody(UnsafeByteOperations.unsafeWrap(message.toByteArray()))
+                .build();
     }
 
     /** Dispatches a request to this master's Raft server and returns the response. */
@@ -40,15 +43,18 @@ final class RaftMessages {
             case START_LEADER_ELECTION ->
                 server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(body.toByteArray()));
             case RAFT_MESSAGE_UNKNOWN, UNRECOGNIZED ->
-                throw new IOException("Raft message kind " + request.getKindValue() + " is not supported by this release");
+                throw new IOException(
+                        "Raft message kind " + request.getKindValue() + " is not supported by this release");
         };
         return of(request.getKind(), reply);
     }
 
     /** Rejects path traversal, because these names are used for files in this master's directory. */
     private static void requireSafeNames(SnapshotChunkProto part) throws IOException {
-        boolean isPlain = part.getRequestId().indexOf('/') < 0 && part.getFileChunksList().stream()
-                .flatMap(file -> Arrays.stream(file.getFilename().split("/", -1))).noneMatch(name -> List.of("", ".", "..").contains(name));
+        boolean isPlain = part.getRequestId().indexOf('/') < 0
+                && part.getFileChunksList().stream()
+                        .flatMap(file -> Arrays.stream(file.getFilename().split("/", -1)))
+                        .noneMatch(name -> List.of("", ".", "..").contains(name));
         if (!isPlain) throw new IOException("snapshot chunk has an invalid file name");
     }
 }

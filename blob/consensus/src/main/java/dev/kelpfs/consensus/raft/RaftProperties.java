@@ -15,6 +15,7 @@ final class RaftProperties {
      * needs up to a millisecond per entry.
      */
     private static final int SNAPSHOT_THRESHOLD = 128;
+
     private static final int RETAINED_SNAPSHOTS = 2;
     /** Entries retained for lagging followers. A follower that is further behind receives the snapshot. */
     private static final int RETAINED_ENTRIES = 64;
@@ -42,15 +43,23 @@ final class RaftProperties {
     static org.apache.ratis.conf.RaftProperties of(RaftSettings settings) {
         var properties = new org.apache.ratis.conf.RaftProperties();
         properties.set("raft.rpc.type", GrpcRpcType.class.getName());
-        RaftServerConfigKeys.setStorageDir(properties, List.of(settings.directory().toFile()));
-        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(settings.election().min()));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(settings.election().max()));
+        RaftServerConfigKeys.setStorageDir(
+                properties, List.of(settings.directory().toFile()));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(
+                properties, time(settings.election().min()));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(
+                properties, time(settings.election().max()));
         // Until there is a leader, this timeout also bounds the wait for votes. If it were too short for a response,
         // elections would never end.
         boolean alone = settings.alone();
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, time(alone ? ALONE_TIMEOUT : settings.election().min()));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties,
-                time(alone ? ALONE_TIMEOUT.plus(ALONE_TIMEOUT) : settings.election().max()));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
+                properties, time(alone ? ALONE_TIMEOUT : settings.election().min()));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
+                properties,
+                time(
+                        alone
+                                ? ALONE_TIMEOUT.plus(ALONE_TIMEOUT)
+                                : settings.election().max()));
         // Otherwise the library permanently closes its server after a one-minute pause, such as a host suspend.
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
@@ -66,7 +75,8 @@ final class RaftProperties {
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(SEGMENT));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
-        RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES + ENTRY_OVERHEAD_BYTES));
+        RaftServerConfigKeys.Log.setWriteBufferSize(
+                properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES + ENTRY_OVERHEAD_BYTES));
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
         return properties;
     }

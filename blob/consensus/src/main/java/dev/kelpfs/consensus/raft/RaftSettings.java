@@ -17,7 +17,12 @@ import java.util.UUID;
  *     is opened
  */
 public record RaftSettings(
-        Path directory, MasterMember self, UUID group, List<MasterMember> founders, ElectionTimeout election, boolean alone) {
+        Path directory,
+        MasterMember self,
+        UUID group,
+        List<MasterMember> founders,
+        ElectionTimeout election,
+        boolean alone) {
     public RaftSettings {
         founders = List.copyOf(founders);
     }
@@ -48,7 +53,8 @@ public record RaftSettings(
 
         public ElectionTimeout {
             if (min.toMillis() < MIN_MILLIS || min.compareTo(max) >= 0) {
-                throw new IllegalArgumentException("election timeout must be a range starting at " + MIN_MILLIS + " ms or more, got " + min + " to " + max);
+                throw new IllegalArgumentException("election timeout must be a range starting at " + MIN_MILLIS
+                        + " ms or more, got " + min + " to " + max);
             }
             if (heartbeat.toMillis() < 1) {
                 throw new IllegalArgumentException("heartbeat interval must be at least 1 ms, got " + heartbeat);

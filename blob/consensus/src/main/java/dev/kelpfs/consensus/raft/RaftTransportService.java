@@ -22,14 +22,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftTransportService extends RaftTransportImplBase {
     /** Methods that may run on the event loop. */
-    public static final Set<String> NON_BLOCKING = Set.of(RaftTransportGrpc.getExchangeMethod().getFullMethodName());
+    public static final Set<String> NON_BLOCKING =
+            Set.of(RaftTransportGrpc.getExchangeMethod().getFullMethodName());
 
     /** Each master sends one or two messages at a time, and retries those that time out. */
     private static final int MAX_THREADS = 32;
+
     private static final int IDLE_SECONDS = 60;
 
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            0, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
+            0,
+            MAX_THREADS,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
             Thread.ofPlatform().daemon().name("kelp-raft-receive-", 0).factory());
     private volatile @Nullable RaftServerProtocol raftServer;
 
@@ -45,27 +51,33 @@ public final class RaftTransportService extends RaftTransportImplBase {
     public void exchange(RaftMessage request, StreamObserver<RaftMessage> responseObserver) {
         RaftServerProtocol server = raftServer;
         if (server == null) {
-            responseObserver.onError(Status.UNAVAILABLE.withDescription("this master has not joined a Raft group yet").asRuntimeException());
+            responseObserver.onError(Status.UNAVAILABLE
+                    .withDescription("this master has not joined a Raft group yet")
+                    .asRuntimeException());
             return;
         }
         // With a cancel handler, gRPC drops the response to a cancelled call instead of throwing.
-        if (responseObserver instanceof ServerCallStreamObserver<RaftMessage> call) call.setOnCancelHandler(() -> { });
+        if (responseObserver instanceof ServerCallStreamObserver<RaftMessage> call) call.setOnCancelHandler(() -> {});
         try {
             threads.execute(() -> serve(server, request, responseObserver));
         } catch (RejectedExecutionException busy) {
-            responseObserver.onError(Status.UNAVAILABLE.withDescription("this master is already handling " + MAX_THREADS + " Raft messages")
+            responseObserver.onError(Status.UNAVAILABLE
+                    .withDescription("this master is already handling " + MAX_THREADS + " Raft messages")
                     .asRuntimeException());
         }
     }
 
-    private static void serve(RaftServerProtocol server, RaftMessage request, StreamObserver<RaftMessage> responseObserver) {
+    private static void serve(
+            RaftServerProtocol server, RaftMessage request, StreamObserver<RaftMessage> responseObserver) {
         RaftMessage reply;
         try {
             reply = RaftMessages.serve(server, request);
         } catch (IOException | RuntimeException rejected) {
             // The sender belongs to another cluster, or this server is still starting. The sender logs the rejection
             // and retries.
-            responseObserver.onError(Status.FAILED_PRECONDITION.withDescription(String.valueOf(rejected.getMessage())).asRuntimeException());
+            responseObserver.onError(Status.FAILED_PRECONDITION
+                    .withDescription(String.valueOf(rejected.getMessage()))
+                    .asRuntimeException());
             return;
         }
         responseObserver.onNext(reply);

@@ -36,11 +36,13 @@ final class ReplicationProgress {
             RaftPeerId id = peer.getId();
             Optional<Follower> follower = Optional.ofNullable(followers.get(id));
             boolean leads = info.isLeader() ? id.equals(self) : id.equals(info.getLeaderId());
-            OptionalLong behind = follower.isPresent() ? OptionalLong.of(follower.get().behind)
+            OptionalLong behind = follower.isPresent()
+                    ? OptionalLong.of(follower.get().behind)
                     : info.isLeader() && id.equals(self) ? OptionalLong.of(0) : OptionalLong.empty();
-            Optional<Duration> silent = follower.map(known -> lease.silence(id, info.getCurrentTerm()).orElse(known.silent));
-            members.add(new MemberProgress(MasterMember.of(id).address(), leads, LeaderContact.of(leads, silent, heartbeat), behind,
-                    silent));
+            Optional<Duration> silent = follower.map(
+                    known -> lease.silence(id, info.getCurrentTerm()).orElse(known.silent));
+            members.add(new MemberProgress(
+                    MasterMember.of(id).address(), leads, LeaderContact.of(leads, silent, heartbeat), behind, silent));
         }
         return members;
     }
@@ -59,7 +61,8 @@ final class ReplicationProgress {
         for (int i = 0; i < matchIndexes.length; i++) {
             long behind = last == null ? 0 : Math.max(0, last.getIndex() - matchIndexes[i]);
             ServerRpcProto follower = followerInfos.get(i);
-            followers.put(RaftPeerId.valueOf(follower.getId().getId()),
+            followers.put(
+                    RaftPeerId.valueOf(follower.getId().getId()),
                     new Follower(behind, Duration.ofMillis(Math.max(0, follower.getLastRpcElapsedTimeMs()))));
         }
         return followers;

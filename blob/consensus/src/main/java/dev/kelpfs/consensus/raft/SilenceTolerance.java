@@ -37,7 +37,9 @@ final class SilenceTolerance implements AutoCloseable {
     private final AtomicReference<ElectionDelay> delay = new AtomicReference<>(ElectionDelay.NONE);
     private final Map<RaftPeerId, FollowerState> followers = new ConcurrentHashMap<>();
     /** A platform thread, so that busy virtual threads cannot starve it. */
-    private final Thread thread = Thread.ofPlatform().daemon().name("kelp-raft-silence").unstarted(this::run);
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("kelp-raft-silence").unstarted(this::run);
+
     private volatile @Nullable LastHeartbeat lastHeartbeat;
     private volatile @Nullable RaftServerProtocol server;
 
@@ -45,7 +47,9 @@ final class SilenceTolerance implements AutoCloseable {
     private record LastHeartbeat(AppendEntriesRequestProto message, long nanos) {
         boolean isSameLeader(AppendEntriesRequestProto other) {
             return message.getLeaderTerm() == other.getLeaderTerm()
-                    && message.getServerRequest().getRequestorId().equals(other.getServerRequest().getRequestorId());
+                    && message.getServerRequest()
+                            .getRequestorId()
+                            .equals(other.getServerRequest().getRequestorId());
         }
     }
 
@@ -122,7 +126,9 @@ final class SilenceTolerance implements AutoCloseable {
         ElectionDelay before = Objects.requireNonNull(delay.get());
         ElectionDelay after = delay.updateAndGet(next);
         if (after.addedNanos() > before.addedNanos()) {
-            LOG.debug("Delaying elections by {} ms because masters are slow", after.at(ticker.nanos()).toMillis());
+            LOG.debug(
+                    "Delaying elections by {} ms because masters are slow",
+                    after.at(ticker.nanos()).toMillis());
         }
     }
 
@@ -152,14 +158,16 @@ final class SilenceTolerance implements AutoCloseable {
         Duration silence = ticker.since(last.nanos);
         if (silence.compareTo(heartbeat) < 0 || silence.compareTo(tolerated) >= 0) return;
         try {
-            if (known.appendEntries(last.message).getResult() == AppendResult.NOT_LEADER && lastHeartbeat == last) lastHeartbeat = null;
+            if (known.appendEntries(last.message).getResult() == AppendResult.NOT_LEADER && lastHeartbeat == last)
+                lastHeartbeat = null;
         } catch (IOException | RuntimeException stopping) {
             LOG.debug("Replayed heartbeat was rejected: {}", stopping.getMessage());
         }
     }
 
     private void markResponsive(FollowerState follower, Duration tolerated) {
-        if (follower.isCalling && ticker.since(follower.respondedNanos).compareTo(tolerated) < 0) follower.info.updateLastRpcResponseTime();
+        if (follower.isCalling && ticker.since(follower.respondedNanos).compareTo(tolerated) < 0)
+            follower.info.updateLastRpcResponseTime();
     }
 
     @Override
@@ -178,9 +186,12 @@ final class SilenceTolerance implements AutoCloseable {
         @Override
         public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
             LastHeartbeat last = lastHeartbeat;
-            if (last != null && last.isSameLeader(request)) paused(ticker.since(last.nanos).minus(heartbeat));
+            if (last != null && last.isSameLeader(request))
+                paused(ticker.since(last.nanos).minus(heartbeat));
             AppendEntriesReplyProto reply = delegate.appendEntries(request);
-            if (reply.getResult() != AppendResult.NOT_LEADER) lastHeartbeat = new LastHeartbeat(request.toBuilder().clearEntries().build(), ticker.nanos());
+            if (reply.getResult() != AppendResult.NOT_LEADER)
+                lastHeartbeat =
+                        new LastHeartbeat(request.toBuilder().clearEntries().build(), ticker.nanos());
             return reply;
         }
 
@@ -195,7 +206,8 @@ final class SilenceTolerance implements AutoCloseable {
         }
 
         @Override
-        public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) throws IOException {
+        public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+                throws IOException {
             return delegate.startLeaderElection(request);
         }
     }

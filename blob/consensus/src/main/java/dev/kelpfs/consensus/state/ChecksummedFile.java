@@ -27,7 +27,11 @@ public final class ChecksummedFile {
     /** Replaces the file atomically; durable on return. */
     public static void write(Disk disk, Path path, long magic, byte[] content) throws IOException {
         ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + content.length);
-        out.putLong(magic).putInt(VERSION).putInt(crc(ByteBuffer.wrap(content))).put(content).flip();
+        out.putLong(magic)
+                .putInt(VERSION)
+                .putInt(crc(ByteBuffer.wrap(content)))
+                .put(content)
+                .flip();
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         disk.delete(temporary);
         try (DiskFile file = disk.open(temporary, Disk.Open.CREATE_NEW)) {
@@ -52,10 +56,12 @@ public final class ChecksummedFile {
                 throw new CorruptStateException(path, 0, "this is not " + description);
             }
             if (content.getInt(8) != VERSION) {
-                throw new IOException(path + " has format " + content.getInt(8) + ", but this release reads format " + VERSION + "; run the release that wrote it, or a newer one");
+                throw new IOException(path + " has format " + content.getInt(8) + ", but this release reads format "
+                        + VERSION + "; run the release that wrote it, or a newer one");
             }
             ByteBuffer body = content.slice(HEADER_BYTES, content.limit() - HEADER_BYTES);
-            if (content.getInt(12) != crc(body)) throw new CorruptStateException(path, HEADER_BYTES, "checksum mismatch");
+            if (content.getInt(12) != crc(body))
+                throw new CorruptStateException(path, HEADER_BYTES, "checksum mismatch");
             return body;
         }
     }

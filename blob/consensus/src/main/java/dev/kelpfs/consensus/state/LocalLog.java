@@ -31,6 +31,7 @@ public final class LocalLog implements StateLog {
 
     /** The term is constant, because a standalone master has no elections. */
     private static final long TERM = 1;
+
     private static final int QUEUE_LIMIT = 4096;
     private static final int BATCH_LIMIT = 1024;
     private static final int BATCH_BYTES = 64 << 20;
@@ -126,7 +127,8 @@ public final class LocalLog implements StateLog {
         String rejection;
         synchronized (queue) {
             rejection = switch (leadership) {
-                case Leadership.Leading _ -> queue.offer(proposal) ? "" : QUEUE_LIMIT + " commands are already queued for the disk";
+                case Leadership.Leading _ ->
+                    queue.offer(proposal) ? "" : QUEUE_LIMIT + " commands are already queued for the disk";
                 case Leadership.Following _ -> "this master is not the leader";
                 case Leadership.Failed(var _, var reason) -> reason;
             };
@@ -177,7 +179,10 @@ public final class LocalLog implements StateLog {
                 if (files.logBytes() > compactBytes) files.compact(state);
             }
         } catch (IOException | RuntimeException failed) {
-            LOG.error("The master's state can no longer be written. Reserved ids can still be assigned, but nothing" + " new will be committed. Repair the disk and restart the master", failed);
+            LOG.error(
+                    "The master's state can no longer be written. Reserved ids can still be assigned, but nothing"
+                            + " new will be committed. Repair the disk and restart the master",
+                    failed);
             fail("the master's state cannot be written: " + failed.getMessage(), batch, failed);
         } catch (InterruptedException interrupted) {
             fail("the master state writer was interrupted", batch, interrupted);
@@ -189,7 +194,8 @@ public final class LocalLog implements StateLog {
         while (from < batch.size()) {
             int to = from;
             long bytes = 0;
-            while (to < batch.size() && bytes <= BATCH_BYTES - batch.get(to).command.getSerializedSize()) {
+            while (to < batch.size()
+                    && bytes <= BATCH_BYTES - batch.get(to).command.getSerializedSize()) {
                 bytes += batch.get(to).command.getSerializedSize() + Integer.BYTES;
                 to++;
             }

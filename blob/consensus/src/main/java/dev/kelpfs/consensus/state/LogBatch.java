@@ -40,9 +40,15 @@ record LogBatch(long firstIndex, List<MasterCommand> commands) {
 
     /** Encodes the batch for writing. */
     ByteBuffer encode() {
-        int payload = commands.stream().mapToInt(command -> Integer.BYTES + command.getSerializedSize()).sum();
+        int payload = commands.stream()
+                .mapToInt(command -> Integer.BYTES + command.getSerializedSize())
+                .sum();
         ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + payload);
-        out.putInt(MAGIC).putInt(payload).putLong(firstIndex).putInt(commands.size()).putInt(0);
+        out.putInt(MAGIC)
+                .putInt(payload)
+                .putLong(firstIndex)
+                .putInt(commands.size())
+                .putInt(0);
         for (MasterCommand command : commands) {
             byte[] bytes = command.toByteArray();
             out.putInt(bytes.length).put(bytes);
@@ -60,7 +66,8 @@ record LogBatch(long firstIndex, List<MasterCommand> commands) {
     static Optional<LogBatch> decode(ByteBuffer log, int offset) {
         if (log.limit() - offset < HEADER_BYTES || log.getInt(offset) != MAGIC) return Optional.empty();
         int payload = log.getInt(offset + 4);
-        if (payload < 0 || payload > MAX_PAYLOAD_BYTES || log.limit() - offset - HEADER_BYTES < payload) return Optional.empty();
+        if (payload < 0 || payload > MAX_PAYLOAD_BYTES || log.limit() - offset - HEADER_BYTES < payload)
+            return Optional.empty();
         if (log.getInt(offset + CRC_AT) != crc(log, offset, payload)) return Optional.empty();
         int count = log.getInt(offset + 16);
         List<MasterCommand> commands = new ArrayList<>();

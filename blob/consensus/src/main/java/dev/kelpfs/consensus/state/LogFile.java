@@ -80,7 +80,10 @@ final class LogFile implements Closeable {
                 if (batch.isEmpty()) break;
                 if (batch.get().firstIndex() != expected) {
                     throw new CorruptStateException(
-                            path, at, "expected command " + expected + ", found command " + batch.get().firstIndex());
+                            path,
+                            at,
+                            "expected command " + expected + ", found command "
+                                    + batch.get().firstIndex());
                 }
                 batches.add(batch.get());
                 expected += batch.get().commands().size();
@@ -96,7 +99,8 @@ final class LogFile implements Closeable {
     }
 
     private static void truncateTail(DiskFile file, Path path, ByteBuffer content, int at) throws IOException {
-        if (LogBatch.anyAfter(content, at)) throw new CorruptStateException(path, at, "unreadable commands are followed by intact ones");
+        if (LogBatch.anyAfter(content, at))
+            throw new CorruptStateException(path, at, "unreadable commands are followed by intact ones");
         file.truncate(at);
         file.sync();
     }
@@ -130,9 +134,11 @@ final class LogFile implements Closeable {
         if (content.limit() < HEADER_BYTES || content.getLong(0) != MAGIC) {
             throw new CorruptStateException(path, 0, "this is not a Kelp master log");
         }
-        if (content.getInt(CRC_AT) != crcOfHeader(content)) throw new CorruptStateException(path, 0, "header checksum mismatch");
+        if (content.getInt(CRC_AT) != crcOfHeader(content))
+            throw new CorruptStateException(path, 0, "header checksum mismatch");
         if (content.getInt(8) != VERSION) {
-            throw new IOException(path + " has format " + content.getInt(8) + ", but this release reads format " + VERSION + "; run the release that wrote it, or a newer one");
+            throw new IOException(path + " has format " + content.getInt(8) + ", but this release reads format "
+                    + VERSION + "; run the release that wrote it, or a newer one");
         }
         return content.getLong(12);
     }
@@ -145,10 +151,13 @@ final class LogFile implements Closeable {
 
     static ByteBuffer readAll(DiskFile file, Path path) throws IOException {
         long size = file.size();
-        if (size > MAX_BYTES) throw new CorruptStateException(path, MAX_BYTES, "its size of " + size + " bytes exceeds the maximum ever written");
+        if (size > MAX_BYTES)
+            throw new CorruptStateException(
+                    path, MAX_BYTES, "its size of " + size + " bytes exceeds the maximum ever written");
         ByteBuffer content = ByteBuffer.allocate((int) size);
         while (content.hasRemaining()) {
-            if (file.read(content, content.position()) < 0) throw new CorruptStateException(path, content.position(), "unexpected end of file");
+            if (file.read(content, content.position()) < 0)
+                throw new CorruptStateException(path, content.position(), "unexpected end of file");
         }
         return content.flip();
     }

@@ -168,10 +168,13 @@ public final class MasterState {
 
     private ApplyResult reserve(ReserveKeys requested) {
         long count = requested.getCount();
-        if (count <= 0) return new ApplyResult.Rejected("key count must be positive, got " + Long.toUnsignedString(count));
+        if (count <= 0)
+            return new ApplyResult.Rejected("key count must be positive, got " + Long.toUnsignedString(count));
         if (requested.getFloor() < 0) return new ApplyResult.Rejected("keys above 2^63 cannot be allocated");
         long base = Math.max(highestKey, requested.getFloor());
-        if (base > MAX_KEY - count) return new ApplyResult.Rejected("cannot reserve " + count + " keys above " + base + ": the key space is exhausted");
+        if (base > MAX_KEY - count)
+            return new ApplyResult.Rejected(
+                    "cannot reserve " + count + " keys above " + base + ": the key space is exhausted");
         highestKey = base + count;
         return new ApplyResult.KeysReserved(base + 1, count);
     }
@@ -180,7 +183,9 @@ public final class MasterState {
         int count = requested.getCount();
         if (count <= 0) return new ApplyResult.Rejected("volume id count must be positive, got " + count);
         long base = Math.max(highestVolumeId, Integer.toUnsignedLong(requested.getFloor()));
-        if (base + count > MAX_VOLUME_ID) return new ApplyResult.Rejected("cannot reserve " + count + " volume ids above " + base + ": the id space is exhausted");
+        if (base + count > MAX_VOLUME_ID)
+            return new ApplyResult.Rejected(
+                    "cannot reserve " + count + " volume ids above " + base + ": the id space is exhausted");
         highestVolumeId = base + count;
         return new ApplyResult.VolumeIdsReserved(base + 1, count);
     }
@@ -198,7 +203,8 @@ public final class MasterState {
 
     private ApplyResult change(ChangeMasters change) {
         if (removedMasters.size() + change.getTakenOutCount() > MAX_REMOVED_MASTERS) {
-            return new ApplyResult.Rejected(MAX_REMOVED_MASTERS + " masters have already been removed; re-add those that are expected to return");
+            return new ApplyResult.Rejected(MAX_REMOVED_MASTERS
+                    + " masters have already been removed; re-add those that are expected to return");
         }
         removedMasters.addAll(change.getTakenOutList());
         change.getLetInList().forEach(removedMasters::remove);
@@ -207,7 +213,8 @@ public final class MasterState {
 
     private ApplyResult instruct(RepairInstructions requested) {
         if (requested.getPostponedCount() > MAX_POSTPONED) {
-            return new ApplyResult.Rejected(MAX_POSTPONED + " repairs are already postponed; pause all repairs instead");
+            return new ApplyResult.Rejected(
+                    MAX_POSTPONED + " repairs are already postponed; pause all repairs instead");
         }
         repairs = requested;
         return new ApplyResult.RepairsUpdated();

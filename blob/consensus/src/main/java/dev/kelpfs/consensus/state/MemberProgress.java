@@ -14,4 +14,8 @@ import java.util.OptionalLong;
  * @param silentFor the time since its last response; known only to the leader, and empty for the leader itself
  */
 public record MemberProgress(
-        ServerAddress address, boolean isLeader, LeaderContact contact, OptionalLong entriesBehind, Optional<Duration> silentFor) {}
+        ServerAddress address,
+        boolean isLeader,
+        LeaderContact contact,
+        OptionalLong entriesBehind,
+        Optional<Duration> silentFor) {}

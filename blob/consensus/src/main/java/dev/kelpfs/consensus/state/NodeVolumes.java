@@ -82,7 +82,8 @@ final class NodeVolumes<T> {
     }
 
     void put(String nodeId, int volumeId, T held) {
-        NodeEntry<T> entry = byNode.computeIfAbsent(nodeId, id -> new NodeEntry<>(List.of(id), new SortedVolumeMap<>()));
+        NodeEntry<T> entry =
+                byNode.computeIfAbsent(nodeId, id -> new NodeEntry<>(List.of(id), new SortedVolumeMap<>()));
         entry.volumes.put(volumeId, held);
         List<String> known = holders.get(volumeId);
         if (known == null) {

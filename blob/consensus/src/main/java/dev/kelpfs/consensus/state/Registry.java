@@ -40,6 +40,7 @@ public final class Registry {
 
     /** Per node, the sequence number of the last change to its entry, replicas or shards. */
     private final Map<String, Long> changes = new HashMap<>();
+
     private long lastChange;
 
     /**
@@ -170,7 +171,8 @@ public final class Registry {
     }
 
     void put(RegisteredReplica replica) {
-        RegisteredReplica held = replica.toBuilder().clearNodeId().clearVolumeId().build();
+        RegisteredReplica held =
+                replica.toBuilder().clearNodeId().clearVolumeId().build();
         if (shared.size() >= MAX_SHARED) shared.clear();
         RegisteredReplica known = shared.putIfAbsent(held, held);
         replicas.put(replica.getNodeId(), replica.getVolumeId(), known == null ? held : known);

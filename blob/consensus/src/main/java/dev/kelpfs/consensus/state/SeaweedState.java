@@ -35,7 +35,8 @@ public record SeaweedState(String clusterId, long highestVolumeId) {
     private record Name(long term, long index, String text) {
         static Optional<Name> parse(String text) {
             if (!text.endsWith(SUFFIX)) return Optional.empty();
-            String[] numbers = text.substring(0, text.length() - SUFFIX.length()).split("_");
+            String[] numbers =
+                    text.substring(0, text.length() - SUFFIX.length()).split("_");
             try {
                 if (numbers.length != 2) return Optional.empty();
                 return Optional.of(new Name(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]), text));
@@ -72,18 +73,22 @@ public record SeaweedState(String clusterId, long highestVolumeId) {
 
     /** Merges a later state: the cluster id is set once, and the volume id only increases. */
     private SeaweedState with(SeaweedState later) {
-        return new SeaweedState(clusterId.isEmpty() ? later.clusterId : clusterId, Math.max(highestVolumeId, later.highestVolumeId));
+        return new SeaweedState(
+                clusterId.isEmpty() ? later.clusterId : clusterId, Math.max(highestVolumeId, later.highestVolumeId));
     }
 
     private static SeaweedState of(JsonNode state) {
-        return new SeaweedState(state.path("topologyId").asString(""), state.path("maxVolumeId").asLong(0));
+        return new SeaweedState(
+                state.path("topologyId").asString(""), state.path("maxVolumeId").asLong(0));
     }
 
     private static Optional<SeaweedState> newestSnapshot(Disk disk, Path snapshots) throws IOException {
         if (!disk.isDirectory(snapshots)) return Optional.empty();
         List<Name> newestFirst = disk.list(snapshots).stream()
                 .flatMap(name -> Name.parse(name).stream())
-                .sorted(Comparator.comparingLong(Name::term).thenComparingLong(Name::index).reversed())
+                .sorted(Comparator.comparingLong(Name::term)
+                        .thenComparingLong(Name::index)
+                        .reversed())
                 .toList();
         for (Name name : newestFirst) {
             Path file = snapshots.resolve(name.text);
@@ -105,8 +110,11 @@ public record SeaweedState(String clusterId, long highestVolumeId) {
         String written = new String(bytes, 0, CRC_DIGITS, StandardCharsets.US_ASCII);
         if (!written.equalsIgnoreCase(String.format("%08x", crc.getValue()))) return Optional.empty();
         try {
-            JsonNode state = Json.MAPPER.readTree(bytes, CRC_DIGITS + 1, bytes.length - CRC_DIGITS - 1).path("state");
-            if (state.isString()) state = Json.MAPPER.readTree(Base64.getDecoder().decode(state.asString()));
+            JsonNode state = Json.MAPPER
+                    .readTree(bytes, CRC_DIGITS + 1, bytes.length - CRC_DIGITS - 1)
+                    .path("state");
+            if (state.isString())
+                state = Json.MAPPER.readTree(Base64.getDecoder().decode(state.asString()));
             return Optional.of(of(state));
         } catch (JacksonException | IllegalArgumentException unreadable) {
             return Optional.empty();

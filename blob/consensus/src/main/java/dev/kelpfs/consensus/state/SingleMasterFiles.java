@@ -51,9 +51,11 @@ final class SingleMasterFiles implements Closeable {
         Path logPath = directory.resolve(LOG);
         Path snapshotPath = directory.resolve(SNAPSHOT);
         boolean hasSnapshot = disk.exists(snapshotPath);
-        MasterState state = hasSnapshot ? MasterState.restore(SnapshotFile.read(disk, snapshotPath)) : new MasterState();
+        MasterState state =
+                hasSnapshot ? MasterState.restore(SnapshotFile.read(disk, snapshotPath)) : new MasterState();
         if (!disk.exists(logPath)) {
-            if (hasSnapshot) throw new CorruptStateException(logPath, 0, "the log is missing although a snapshot exists");
+            if (hasSnapshot)
+                throw new CorruptStateException(logPath, 0, "the log is missing although a snapshot exists");
             LogFile log = LogFile.create(disk, logPath, 1);
             syncParents(disk, directory);
             return new Loaded(new SingleMasterFiles(disk, directory, lock, log), state, false);
@@ -70,7 +72,11 @@ final class SingleMasterFiles implements Closeable {
 
     private static void replay(LogFile.Opened opened, MasterState state, Path logPath) throws IOException {
         if (opened.firstIndex() > state.appliedIndex() + 1) {
-            throw new CorruptStateException(logPath, 0, "the log starts at command " + opened.firstIndex() + ", but the snapshot ends at command " + state.appliedIndex());
+            throw new CorruptStateException(
+                    logPath,
+                    0,
+                    "the log starts at command " + opened.firstIndex() + ", but the snapshot ends at command "
+                            + state.appliedIndex());
         }
         for (LogBatch batch : opened.batches()) {
             long index = batch.firstIndex();

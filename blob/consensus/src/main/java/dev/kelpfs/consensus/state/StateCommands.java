@@ -34,17 +34,24 @@ public final class StateCommands {
     private StateCommands() {}
 
     public static MasterCommand foundCluster(String clusterId) {
-        return command().setFoundCluster(FoundCluster.newBuilder().setClusterId(clusterId)).build();
+        return command()
+                .setFoundCluster(FoundCluster.newBuilder().setClusterId(clusterId))
+                .build();
     }
 
     /** Returns a command that reserves keys above both {@code floor} and all previously reserved keys. */
     public static MasterCommand reserveKeys(long count, long floor) {
-        return command().setReserveKeys(ReserveKeys.newBuilder().setCount(count).setFloor(floor)).build();
+        return command()
+                .setReserveKeys(ReserveKeys.newBuilder().setCount(count).setFloor(floor))
+                .build();
     }
 
     /** Returns a command that reserves volume ids above both {@code floor} and all previously reserved ids. */
     public static MasterCommand reserveVolumeIds(int count, long floor) {
-        return command().setReserveVolumeIds(ReserveVolumeIds.newBuilder().setCount(count).setFloor((int) floor)).build();
+        return command()
+                .setReserveVolumeIds(
+                        ReserveVolumeIds.newBuilder().setCount(count).setFloor((int) floor))
+                .build();
     }
 
     public static MasterCommand changeRegistry(ChangeRegistry change) {
@@ -54,7 +61,10 @@ public final class StateCommands {
 
     /** Returns a command that removes a node that an administrator has declared permanently lost. */
     public static MasterCommand forget(String nodeId) {
-        return command().setVersion(FORGET_NODES_VERSION).setChangeRegistry(ChangeRegistry.newBuilder().addForgottenNodes(nodeId)).build();
+        return command()
+                .setVersion(FORGET_NODES_VERSION)
+                .setChangeRegistry(ChangeRegistry.newBuilder().addForgottenNodes(nodeId))
+                .build();
     }
 
     /**
@@ -62,30 +72,42 @@ public final class StateCommands {
      * command are applied.
      */
     public static List<MasterCommand> splitRegistryChange(ChangeRegistry change) {
-        int items = change.getNodesCount() + change.getReplicasCount() + change.getRemovedReplicasCount() + change.getShardsCount()
-                + change.getMissingCount() + change.getForgottenNodesCount() + change.getFilersCount();
+        int items = change.getNodesCount()
+                + change.getReplicasCount()
+                + change.getRemovedReplicasCount()
+                + change.getShardsCount()
+                + change.getMissingCount()
+                + change.getForgottenNodesCount()
+                + change.getFilersCount();
         if (items <= MAX_ITEMS_PER_COMMAND) return List.of(changeRegistry(change));
         List<MasterCommand> commands = new ArrayList<>();
         for (List<String> forgotten : parts(change.getForgottenNodesList())) {
-            commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllForgottenNodes(forgotten).build()));
+            commands.add(changeRegistry(
+                    ChangeRegistry.newBuilder().addAllForgottenNodes(forgotten).build()));
         }
         for (List<RegisteredNode> nodes : parts(change.getNodesList())) {
-            commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllNodes(nodes).build()));
+            commands.add(changeRegistry(
+                    ChangeRegistry.newBuilder().addAllNodes(nodes).build()));
         }
         for (List<MissingVolume> missing : parts(change.getMissingList())) {
-            commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllMissing(missing).build()));
+            commands.add(changeRegistry(
+                    ChangeRegistry.newBuilder().addAllMissing(missing).build()));
         }
         for (List<ReplicaName> removed : parts(change.getRemovedReplicasList())) {
-            commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllRemovedReplicas(removed).build()));
+            commands.add(changeRegistry(
+                    ChangeRegistry.newBuilder().addAllRemovedReplicas(removed).build()));
         }
         for (List<RegisteredReplica> replicas : parts(change.getReplicasList())) {
-            commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllReplicas(replicas).build()));
+            commands.add(changeRegistry(
+                    ChangeRegistry.newBuilder().addAllReplicas(replicas).build()));
         }
         for (List<RegisteredShards> shards : parts(change.getShardsList())) {
-            commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllShards(shards).build()));
+            commands.add(changeRegistry(
+                    ChangeRegistry.newBuilder().addAllShards(shards).build()));
         }
         for (List<RegisteredFiler> filers : parts(change.getFilersList())) {
-            commands.add(changeRegistry(ChangeRegistry.newBuilder().addAllFilers(filers).build()));
+            commands.add(changeRegistry(
+                    ChangeRegistry.newBuilder().addAllFilers(filers).build()));
         }
         return commands;
     }
@@ -102,7 +124,8 @@ public final class StateCommands {
      * Returns a command recording that an administrator removed this master, so that it cannot rejoin automatically.
      */
     public static MasterCommand masterRemoved(ServerAddress master) {
-        return changeMasters(ChangeMasters.newBuilder().addTakenOut(master.http()).build());
+        return changeMasters(
+                ChangeMasters.newBuilder().addTakenOut(master.http()).build());
     }
 
     /**
@@ -118,7 +141,10 @@ public final class StateCommands {
 
     /** Returns a command that replaces the administrators' instructions for automatic repair. */
     public static MasterCommand instructRepairs(RepairInstructions instructions) {
-        return command().setVersion(REPAIR_INSTRUCTIONS_VERSION).setInstructRepairs(instructions).build();
+        return command()
+                .setVersion(REPAIR_INSTRUCTIONS_VERSION)
+                .setInstructRepairs(instructions)
+                .build();
     }
 
     private static MasterCommand.Builder command() {

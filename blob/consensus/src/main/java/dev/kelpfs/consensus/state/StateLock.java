@@ -13,6 +13,7 @@ import java.time.Duration;
 public final class StateLock {
     /** How long to wait for the lock, which a master that is shutting down may still hold briefly. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
     private static final long RETRY_DELAY_MILLIS = 50;
 
     private StateLock() {}

@@ -32,7 +32,8 @@ public interface StateLog extends AutoCloseable {
     static Optional<NotCommittedException> tooLarge(MasterCommand command) {
         int bytes = command.getSerializedSize();
         if (bytes <= MAX_COMMAND_BYTES) return Optional.empty();
-        return Optional.of(new NotCommittedException("command exceeds the limit of " + MAX_COMMAND_BYTES + " bytes, got " + bytes));
+        return Optional.of(new NotCommittedException(
+                "command exceeds the limit of " + MAX_COMMAND_BYTES + " bytes, got " + bytes));
     }
 
     /**

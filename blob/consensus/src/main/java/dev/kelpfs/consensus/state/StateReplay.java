@@ -23,14 +23,21 @@ public final class StateReplay {
         int volumes = state.getReplicasCount() + state.getShardsCount() + state.getMissingCount();
         if (state.getNodesCount() + volumes > 0) {
             commands.addAll(StateCommands.splitRegistryChange(ChangeRegistry.newBuilder()
-                    .addAllNodes(state.getNodesList()).addAllReplicas(state.getReplicasList()).addAllShards(state.getShardsList())
-                    .addAllMissing(state.getMissingList()).build()));
+                    .addAllNodes(state.getNodesList())
+                    .addAllReplicas(state.getReplicasList())
+                    .addAllShards(state.getShardsList())
+                    .addAllMissing(state.getMissingList())
+                    .build()));
         }
         if (state.getFilersCount() > 0) {
-            commands.add(StateCommands.changeRegistry(ChangeRegistry.newBuilder().addAllFilers(state.getFilersList()).build()));
+            commands.add(StateCommands.changeRegistry(ChangeRegistry.newBuilder()
+                    .addAllFilers(state.getFilersList())
+                    .build()));
         }
         if (state.getMastersTakenOutCount() > 0) {
-            commands.add(StateCommands.changeMasters(ChangeMasters.newBuilder().addAllTakenOut(state.getMastersTakenOutList()).build()));
+            commands.add(StateCommands.changeMasters(ChangeMasters.newBuilder()
+                    .addAllTakenOut(state.getMastersTakenOutList())
+                    .build()));
         }
         if (state.hasRepairs()) commands.add(StateCommands.instructRepairs(state.getRepairs()));
         if (!state.getClusterId().isEmpty()) commands.add(StateCommands.foundCluster(state.getClusterId()));
@@ -39,6 +46,9 @@ public final class StateReplay {
 
     /** Returns whether two snapshots have the same content, regardless of the commands that produced them. */
     public static boolean isSame(MasterSnapshot one, MasterSnapshot other) {
-        return one.toBuilder().clearAppliedIndex().build().equals(other.toBuilder().clearAppliedIndex().build());
+        return one.toBuilder()
+                .clearAppliedIndex()
+                .build()
+                .equals(other.toBuilder().clearAppliedIndex().build());
     }
 }

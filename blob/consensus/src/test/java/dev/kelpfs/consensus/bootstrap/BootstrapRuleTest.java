@@ -43,7 +43,13 @@ class BootstrapRuleTest {
     }
 
     private static MasterStatus inheriting(ServerAddress self, String seaweedCluster, long volumeId) {
-        return new MasterStatus(member(self), ALL, Optional.empty(), seaweedCluster, volumeId, false,
+        return new MasterStatus(
+                member(self),
+                ALL,
+                Optional.empty(),
+                seaweedCluster,
+                volumeId,
+                false,
                 Optional.of(new Endorsement(member(A), GROUP)));
     }
 
@@ -60,7 +66,8 @@ class BootstrapRuleTest {
     }
 
     private static Step createsCluster(ServerAddress... members) {
-        return new Step.Found(GROUP, List.of(members).stream().map(BootstrapRuleTest::member).toList(), "", 0);
+        return new Step.Found(
+                GROUP, List.of(members).stream().map(BootstrapRuleTest::member).toList(), "", 0);
     }
 
     @Test
@@ -72,55 +79,86 @@ class BootstrapRuleTest {
 
     @Test
     void createsClusterOnceAllEndorseFounder() {
-        assertThat(next(with(A, GROUP, fresh(A)), with(A, GROUP, fresh(B)), with(A, GROUP, fresh(C)))).isEqualTo(createsCluster(A, B, C));
-        assertThat(next(with(A, GROUP, fresh(A, List.of(C, A, B))), with(A, GROUP, fresh(B, List.of(B, C, A))), with(A, GROUP, fresh(C))))
-                .as("peer order does not matter").isEqualTo(createsCluster(A, B, C));
-        assertThat(reason(next(with(A, GROUP, fresh(A)), with(A, GROUP, fresh(B)), fresh(C)))).contains("all masters in -peers");
+        assertThat(next(with(A, GROUP, fresh(A)), with(A, GROUP, fresh(B)), with(A, GROUP, fresh(C))))
+                .isEqualTo(createsCluster(A, B, C));
+        assertThat(next(
+                        with(A, GROUP, fresh(A, List.of(C, A, B))),
+                        with(A, GROUP, fresh(B, List.of(B, C, A))),
+                        with(A, GROUP, fresh(C))))
+                .as("peer order does not matter")
+                .isEqualTo(createsCluster(A, B, C));
+        assertThat(reason(next(with(A, GROUP, fresh(A)), with(A, GROUP, fresh(B)), fresh(C))))
+                .contains("all masters in -peers");
         assertThat(reason(next(with(A, GROUP, fresh(A)), with(A, GROUP, fresh(B)), with(A, OTHER, fresh(C)))))
-                .as("an endorsement of an abandoned attempt no longer counts").contains(C.http() + " endorsed another founder");
+                .as("an endorsement of an abandoned attempt no longer counts")
+                .contains(C.http() + " endorsed another founder");
     }
 
     @Test
     void reportsMissingMastersAndSuggestsBootstrapOption() {
-        assertThat(reason(next(fresh(A), fresh(C)))).contains("missing [" + B.http() + "]").contains("A majority is up, 2 of 3")
-                .contains("restart one of the running masters with -raftBootstrap").contains("never belonged to a cluster");
-        assertThat(reason(next(fresh(A)))).contains("missing [" + B.http() + ", " + C.http() + "]").doesNotContain("-raftBootstrap");
-        assertThat(reason(next(withMajority(fresh(A))))).contains("missing [" + B.http() + ", " + C.http() + "]").contains("2 of 3");
-        assertThat(reason(next(fresh(A, List.of(A, B))))).as("a majority of two is both").doesNotContain("-raftBootstrap");
+        assertThat(reason(next(fresh(A), fresh(C))))
+                .contains("missing [" + B.http() + "]")
+                .contains("A majority is up, 2 of 3")
+                .contains("restart one of the running masters with -raftBootstrap")
+                .contains("never belonged to a cluster");
+        assertThat(reason(next(fresh(A))))
+                .contains("missing [" + B.http() + ", " + C.http() + "]")
+                .doesNotContain("-raftBootstrap");
+        assertThat(reason(next(withMajority(fresh(A)))))
+                .contains("missing [" + B.http() + ", " + C.http() + "]")
+                .contains("2 of 3");
+        assertThat(reason(next(fresh(A, List.of(A, B)))))
+                .as("a majority of two is both")
+                .doesNotContain("-raftBootstrap");
     }
 
     @Test
     void majoritySufficesWithBootstrapOption() {
         assertThat(next(withMajority(fresh(C)), fresh(B))).isEqualTo(new Step.Propose());
         assertThat(reason(next(fresh(B), withMajority(fresh(C))))).contains(C.http() + " will create");
-        assertThat(next(withMajority(with(C, GROUP, fresh(C))), with(C, GROUP, fresh(B)))).isEqualTo(createsCluster(B, C));
+        assertThat(next(withMajority(with(C, GROUP, fresh(C))), with(C, GROUP, fresh(B))))
+                .isEqualTo(createsCluster(B, C));
         assertThat(next(with(A, GROUP, fresh(A)), withMajority(with(A, GROUP, fresh(B)))))
-                .as("the option applies to all, whichever master has it").isEqualTo(createsCluster(A, B));
-        assertThat(reason(next(withMajority(with(C, GROUP, fresh(C))), fresh(B)))).contains("2 of 3").contains("missing [" + A.http() + "]");
+                .as("the option applies to all, whichever master has it")
+                .isEqualTo(createsCluster(A, B));
+        assertThat(reason(next(withMajority(with(C, GROUP, fresh(C))), fresh(B))))
+                .contains("2 of 3")
+                .contains("missing [" + A.http() + "]");
         List<ServerAddress> four = List.of(A, B, C, D);
         assertThat(reason(next(withMajority(with(A, GROUP, fresh(A, four))), with(A, GROUP, fresh(B, four)))))
-                .as("half is not enough").contains("3 of 4");
+                .as("half is not enough")
+                .contains("3 of 4");
     }
 
     @Test
     void oneOfTwoFoundersWithdraws() {
         MasterStatus first = withMajority(with(A, GROUP, fresh(A)));
         MasterStatus second = withMajority(with(B, OTHER, fresh(B)));
-        assertThat(next(second, first)).isEqualTo(new Step.Drop(A.http() + " is creating the cluster; this master is abandoning its own attempt"));
+        assertThat(next(second, first))
+                .isEqualTo(new Step.Drop(
+                        A.http() + " is creating the cluster; this master is abandoning its own attempt"));
         assertThat(reason(next(first, second))).contains("missing [" + C.http() + "]");
-        assertThat(next(second, first, with(B, OTHER, fresh(C)))).as("the founder with enough endorsements wins")
+        assertThat(next(second, first, with(B, OTHER, fresh(C))))
+                .as("the founder with enough endorsements wins")
                 .isEqualTo(new Step.Found(OTHER, List.of(member(B), member(C)), "", 0));
     }
 
     @Test
     void waitsForEndorsedFounder() {
         MasterStatus bound = withMajority(with(A, GROUP, fresh(B)));
-        assertThat(reason(next(bound, withMajority(fresh(C))))).contains("endorsed " + A.http()).contains("is not responding")
-                .contains("remove m9333/kelp/endorsement").contains("stop " + B.http()).contains("will result in two");
-        assertThat(reason(next(bound, with(A, GROUP, fresh(A)), fresh(C)))).contains(A.http() + " is creating the cluster with this master");
+        assertThat(reason(next(bound, withMajority(fresh(C)))))
+                .contains("endorsed " + A.http())
+                .contains("is not responding")
+                .contains("remove m9333/kelp/endorsement")
+                .contains("stop " + B.http())
+                .contains("will result in two");
+        assertThat(reason(next(bound, with(A, GROUP, fresh(A)), fresh(C))))
+                .contains(A.http() + " is creating the cluster with this master");
         assertThat(reason(next(withMajority(fresh(C)), bound)))
-                .as("the others report what they are waiting for").contains(B.http() + " endorsed another founder")
-                .contains("remove m9333/kelp/endorsement").contains("stop " + B.http());
+                .as("the others report what they are waiting for")
+                .contains(B.http() + " endorsed another founder")
+                .contains("remove m9333/kelp/endorsement")
+                .contains("stop " + B.http());
     }
 
     @Test
@@ -129,9 +167,11 @@ class BootstrapRuleTest {
         assertThat(next(bound, fresh(A))).isInstanceOf(Step.Drop.class);
         assertThat(next(bound, with(A, OTHER, fresh(A)))).isInstanceOf(Step.Drop.class);
         assertThat(next(bound, with(C, OTHER, fresh(A)))).isInstanceOf(Step.Drop.class);
-        MasterStatus lost = new MasterStatus(new MasterMember(A, "second"), ALL, Optional.empty(), "", 0, true, Optional.empty());
+        MasterStatus lost =
+                new MasterStatus(new MasterMember(A, "second"), ALL, Optional.empty(), "", 0, true, Optional.empty());
         assertThat(next(bound, lost, fresh(C))).isInstanceOf(Step.Drop.class);
-        assertThat(reason(next(bound, lost))).contains("directory has since been lost")
+        assertThat(reason(next(bound, lost)))
+                .contains("directory has since been lost")
                 .contains("missing [" + C.http() + "], which may belong to its cluster")
                 .contains("remove m9333/kelp/endorsement");
     }
@@ -139,8 +179,10 @@ class BootstrapRuleTest {
     @Test
     void mismatchedPeerListsBlockBootstrap() {
         Step step = next(withMajority(fresh(A)), fresh(B, List.of(A, B)), fresh(C));
-        assertThat(reason(step)).contains(A.http() + " has [" + A.http() + ", " + B.http() + ", " + C.http() + "]")
-                .contains(B.http() + " has [" + A.http() + ", " + B.http() + "]").contains("start all of them with the same -peers");
+        assertThat(reason(step))
+                .contains(A.http() + " has [" + A.http() + ", " + B.http() + ", " + C.http() + "]")
+                .contains(B.http() + " has [" + A.http() + ", " + B.http() + "]")
+                .contains("start all of them with the same -peers");
     }
 
     @Test
@@ -159,6 +201,8 @@ class BootstrapRuleTest {
     @Test
     void conflictingSeaweedStateBlocksBootstrap() {
         Step step = next(inheriting(A, "x", 1), inheriting(B, "y", 2), inheriting(C, "x", 3));
-        assertThat(reason(step)).contains("x=[" + A.http() + ", " + C.http() + "]").contains("y=[" + B.http() + "]");
+        assertThat(reason(step))
+                .contains("x=[" + A.http() + ", " + C.http() + "]")
+                .contains("y=[" + B.http() + "]");
     }
 }

@@ -46,9 +46,11 @@ final class BootstrapSimulation {
         private FaultyDisk disk = new FaultyDisk(new MemoryDisk(), FaultPlan.NONE);
         /** Null while the process is dead. */
         private @Nullable BootstrapVote process;
+
         private boolean discovering;
         /** Round counter; keeps increasing across restarts. */
         private int round;
+
         private @Nullable MasterStatus roundStatus;
         private final Map<ServerAddress, MasterStatus> responses = new HashMap<>();
 
@@ -66,8 +68,13 @@ final class BootstrapSimulation {
                 StoredIdentity identity = StoredIdentity.open(disk, DIRECTORY, random);
                 boolean majorityIsEnough = mayUseBootstrap && random.nextBoolean();
                 MasterStatus standing = new MasterStatus(
-                        new MasterMember(address, identity.incarnation()), addresses, Optional.empty(), "", 0, majorityIsEnough,
-                                Optional.empty());
+                        new MasterMember(address, identity.incarnation()),
+                        addresses,
+                        Optional.empty(),
+                        "",
+                        0,
+                        majorityIsEnough,
+                        Optional.empty());
                 process = new BootstrapVote(disk, DIRECTORY, identity, standing, random);
             } catch (IOException failed) {
                 die();
@@ -76,17 +83,29 @@ final class BootstrapSimulation {
 
         private void die() throws IOException {
             process = null;
-            atRest = random.nextBoolean() ? disk.afterProcessDeath() : disk.afterPowerLoss(PowerLossChoices.random(random));
+            atRest = random.nextBoolean()
+                    ? disk.afterProcessDeath()
+                    : disk.afterPowerLoss(PowerLossChoices.random(random));
         }
 
         /** Returns the status that the master reports, including its cluster once there is one. */
         private MasterStatus standing(BootstrapVote vote, MasterStatus defaultValue) {
-            return vote.identity().cluster().map(cluster -> {
-                List<MasterMember> founders = foundings.getOrDefault(cluster.group(), List.of());
-                KnownCluster known = new KnownCluster(cluster.group(), cluster.clusterId(), founders, leader(cluster.group(), founders), 1);
-                return new MasterStatus(
-                        defaultValue.self(), addresses, Optional.of(known), "", 0, defaultValue.bootstrap(), Optional.<Endorsement>empty());
-            }).orElse(defaultValue);
+            return vote.identity()
+                    .cluster()
+                    .map(cluster -> {
+                        List<MasterMember> founders = foundings.getOrDefault(cluster.group(), List.of());
+                        KnownCluster known = new KnownCluster(
+                                cluster.group(), cluster.clusterId(), founders, leader(cluster.group(), founders), 1);
+                        return new MasterStatus(
+                                defaultValue.self(),
+                                addresses,
+                                Optional.of(known),
+                                "",
+                                0,
+                                defaultValue.bootstrap(),
+                                Optional.<Endorsement>empty());
+                    })
+                    .orElse(defaultValue);
         }
 
         private void beginRound() {
@@ -142,8 +161,10 @@ final class BootstrapSimulation {
             BootstrapVote vote = process;
             Optional<StoredIdentity.Cluster> cluster = Optional.empty();
             if (vote != null) cluster = vote.identity().cluster();
-            else if (atRest.exists(DIRECTORY.resolve("identity"))) cluster = StoredIdentity.open(atRest, DIRECTORY, random).cluster();
-            cluster.filter(known -> !known.founders().isEmpty()).ifPresent(known -> foundings.put(known.group(), known.founders()));
+            else if (atRest.exists(DIRECTORY.resolve("identity")))
+                cluster = StoredIdentity.open(atRest, DIRECTORY, random).cluster();
+            cluster.filter(known -> !known.founders().isEmpty())
+                    .ifPresent(known -> foundings.put(known.group(), known.founders()));
             return cluster.map(StoredIdentity.Cluster::group);
         }
     }
@@ -155,6 +176,7 @@ final class BootstrapSimulation {
     private final Map<UUID, List<MasterMember>> foundings = new HashMap<>();
     /** Pairs of masters that cannot reach each other. */
     private final Set<Set<ServerAddress>> partitions = new HashSet<>();
+
     private final boolean directoriesAreLost;
     private boolean repaired;
 
@@ -225,7 +247,8 @@ final class BootstrapSimulation {
         return switch (random.nextInt(3)) {
             case 0 -> FaultPlan.NONE;
             case 1 -> FaultPlan.crashAt(number, doneBytes);
-            default -> call -> call.number() == number ? new Fault.Fail(new IOException("bad disk"), doneBytes) : Fault.NONE;
+            default ->
+                call -> call.number() == number ? new Fault.Fail(new IOException("bad disk"), doneBytes) : Fault.NONE;
         };
     }
 
@@ -243,7 +266,10 @@ final class BootstrapSimulation {
             machine.beginRound();
             machine.endRound();
         }
-        for (Machine machine : machines) assertThat(machine.group()).as("%s belongs to a cluster", machine.address).isPresent();
+        for (Machine machine : machines)
+            assertThat(machine.group())
+                    .as("%s belongs to a cluster", machine.address)
+                    .isPresent();
         check();
     }
 
@@ -264,7 +290,10 @@ final class BootstrapSimulation {
         for (Machine machine : machines) {
             BootstrapVote vote = machine.process;
             if (vote == null || !founders.contains(vote.status().self())) continue;
-            if (vote.identity().cluster().filter(cluster -> cluster.group().equals(group)).isPresent()) present.add(machine);
+            if (vote.identity()
+                    .cluster()
+                    .filter(cluster -> cluster.group().equals(group))
+                    .isPresent()) present.add(machine);
         }
         return present.size() > founders.size() / 2 ? Optional.of(present.getFirst().address) : Optional.empty();
     }

@@ -30,11 +30,13 @@ class BootstrapVoteTest {
     private static final int MAX_CALLS = 20;
 
     private final RandomGenerator random = Seed.announced("BootstrapVoteTest").random();
-    private final MasterStatus founder = status(A, "a").with(Optional.of(new Endorsement(new MasterMember(A, "a"), new UUID(1, 2))));
+    private final MasterStatus founder =
+            status(A, "a").with(Optional.of(new Endorsement(new MasterMember(A, "a"), new UUID(1, 2))));
     private final MasterStatus withdrawn = status(A, "a");
 
     private static MasterStatus status(ServerAddress self, String incarnation) {
-        return new MasterStatus(new MasterMember(self, incarnation), List.of(A, B, C), Optional.empty(), "", 0, true, Optional.empty());
+        return new MasterStatus(
+                new MasterMember(self, incarnation), List.of(A, B, C), Optional.empty(), "", 0, true, Optional.empty());
     }
 
     private BootstrapVote open(Disk disk) throws IOException {
@@ -48,7 +50,8 @@ class BootstrapVoteTest {
         MemoryDisk disk = new MemoryDisk();
         BootstrapVote before = open(disk);
         if (endorsed) before.handleStatus(founder);
-        return new FaultyDisk(disk, call -> call.number() == number ? new Fault.Fail(new IOException("bad disk"), 7) : Fault.NONE);
+        return new FaultyDisk(
+                disk, call -> call.number() == number ? new Fault.Fail(new IOException("bad disk"), 7) : Fault.NONE);
     }
 
     @Test
@@ -64,9 +67,13 @@ class BootstrapVoteTest {
                 failed = true;
                 failures++;
             }
-            assertThat(vote.status().endorsement().isPresent()).as("call %s", number).isEqualTo(!failed);
+            assertThat(vote.status().endorsement().isPresent())
+                    .as("call %s", number)
+                    .isEqualTo(!failed);
             if (failed) continue;
-            assertThat(open(disk.afterPowerLoss(PowerLossChoices.random(random))).status().endorsement())
+            assertThat(open(disk.afterPowerLoss(PowerLossChoices.random(random)))
+                            .status()
+                            .endorsement())
                     .isEqualTo(founder.endorsement());
         }
         assertThat(failures).as("failed calls").isBetween(1, MAX_CALLS - 1);
@@ -85,9 +92,14 @@ class BootstrapVoteTest {
                 failed = true;
                 failures++;
             }
-            assertThat(vote.status().endorsement().isPresent()).as("call %s", number).isEqualTo(failed);
+            assertThat(vote.status().endorsement().isPresent())
+                    .as("call %s", number)
+                    .isEqualTo(failed);
             if (failed) continue;
-            assertThat(open(disk.afterPowerLoss(PowerLossChoices.random(random))).status().endorsement()).isEmpty();
+            assertThat(open(disk.afterPowerLoss(PowerLossChoices.random(random)))
+                            .status()
+                            .endorsement())
+                    .isEmpty();
         }
         assertThat(failures).as("failed calls").isBetween(1, MAX_CALLS - 1);
     }
@@ -110,11 +122,14 @@ class BootstrapVoteTest {
         MasterStatus proposing = vote.status();
         Endorsement own = proposing.endorsement().orElseThrow();
         assertThat(own.founder()).isEqualTo(proposing.self());
-        assertThat(vote.decide(proposing, Map.of(C, status(C, "c").with(proposing.endorsement())))).isInstanceOf(Step.Found.class);
+        assertThat(vote.decide(proposing, Map.of(C, status(C, "c").with(proposing.endorsement()))))
+                .isInstanceOf(Step.Found.class);
         assertThat(vote.identity().cluster().orElseThrow().group()).isEqualTo(own.group());
         MasterStatus founded = vote.handleStatus(founder);
         assertThat(founded.endorsement()).isEmpty();
-        assertThat(founded.cluster().orElseThrow().group()).as("the cluster replaces the endorsement atomically").isEqualTo(own.group());
+        assertThat(founded.cluster().orElseThrow().group())
+                .as("the cluster replaces the endorsement atomically")
+                .isEqualTo(own.group());
         assertThat(founded.cluster().orElseThrow().members()).contains(proposing.self());
         assertThat(Endorsement.read(disk, DIRECTORY)).isEmpty();
 

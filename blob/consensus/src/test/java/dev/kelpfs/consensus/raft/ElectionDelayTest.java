@@ -14,18 +14,23 @@ class ElectionDelayTest {
 
     @Test
     void stableClusterElectsWithoutDelay() {
-        ElectionDelay stable = ElectionDelay.NONE.afterPause(Duration.ofMillis(100), after(0)).afterChange(after(0));
+        ElectionDelay stable =
+                ElectionDelay.NONE.afterPause(Duration.ofMillis(100), after(0)).afterChange(after(0));
         assertThat(stable.at(after(1))).isZero();
-        assertThat(stable.afterChange(after(120_000)).at(after(120_000))).as("two leaders killed minutes apart").isZero();
+        assertThat(stable.afterChange(after(120_000)).at(after(120_000)))
+                .as("two leaders killed minutes apart")
+                .isZero();
     }
 
     @Test
     void delayIsTwiceLastPause() {
         ElectionDelay delay = ElectionDelay.NONE.afterPause(Duration.ofMillis(400), after(0));
         assertThat(delay.at(after(0))).isEqualTo(Duration.ofMillis(800));
-        assertThat(delay.afterPause(Duration.ofMillis(200), after(10)).at(after(10))).as("a shorter pause")
+        assertThat(delay.afterPause(Duration.ofMillis(200), after(10)).at(after(10)))
+                .as("a shorter pause")
                 .isEqualTo(Duration.ofMillis(800));
-        assertThat(delay.afterPause(Duration.ofMinutes(1), after(10)).at(after(10))).isEqualTo(ElectionDelay.MAX);
+        assertThat(delay.afterPause(Duration.ofMinutes(1), after(10)).at(after(10)))
+                .isEqualTo(ElectionDelay.MAX);
     }
 
     @Test

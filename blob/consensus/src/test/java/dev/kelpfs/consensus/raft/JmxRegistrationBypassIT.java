@@ -19,8 +19,13 @@ class JmxRegistrationBypassIT {
 
     @Test
     void raftCreatesNoPlatformBeansButJmxClientsGetThem() throws Exception {
-        Process process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-cp",
-                System.getProperty("java.class.path"), JmxClientProcess.class.getName()).redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElseThrow(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        JmxClientProcess.class.getName())
+                .redirectErrorStream(true)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(output).endsWith("registered as null, then all\n");
@@ -33,7 +38,8 @@ class JmxRegistrationBypassIT {
         public static void main(String[] arguments) throws Exception {
             SampleMXBean bean = () -> 1;
             String[] registered = {""};
-            JmxRegistrationBypass.runWithBypass(() -> registered[0] = new JmxRegister().register(bean, List.of(() -> "Ratis:name=test")));
+            JmxRegistrationBypass.runWithBypass(
+                    () -> registered[0] = new JmxRegister().register(bean, List.of(() -> "Ratis:name=test")));
             // Mimic the JVM's own threads, whose class loader cannot see Kelp's classes.
             Thread.currentThread().setContextClassLoader(null);
             MBeanServer all = ManagementFactory.getPlatformMBeanServer();

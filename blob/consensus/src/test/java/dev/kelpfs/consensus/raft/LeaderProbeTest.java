@@ -34,7 +34,8 @@ class LeaderProbeTest {
     @Test
     void keepsWatchingLeaderAfterBriefOutage() throws Exception {
         BlockingQueue<Followed> gone = new LinkedBlockingQueue<>();
-        try (ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime runtime = RpcRuntime.start(1, handlers);
+        try (ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
+                RpcRuntime runtime = RpcRuntime.start(1, handlers);
                 RpcChannels channels = new RpcChannels(runtime);
                 LeaderProbe probe = new LeaderProbe(channels, Duration.ofSeconds(10), gone::add)) {
             RpcServer server = serve(runtime, 0);
@@ -43,12 +44,16 @@ class LeaderProbeTest {
             int detected = 0;
             // A connection that breaks immediately may go unnoticed.
             for (int round = 0; round < MAX_ROUNDS && detected < EXPECTED_DETECTIONS; round++) {
-                Await.until("the leader is connected", Await.MAX_TIMEOUT,
+                Await.until(
+                        "the leader is connected",
+                        Await.MAX_TIMEOUT,
                         () -> channels.to(address).getState(true) == ConnectivityState.READY);
                 server.close();
                 if (gone.poll(5, TimeUnit.SECONDS) != null) detected++;
                 gone.clear();
-                Await.until("the channel has failed", Await.MAX_TIMEOUT,
+                Await.until(
+                        "the channel has failed",
+                        Await.MAX_TIMEOUT,
                         () -> channels.current(address).getState(true) == ConnectivityState.TRANSIENT_FAILURE);
                 channels.to(address);
                 server = serve(runtime, address.grpcPort());

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RaftClusterIT {
     private static final Duration LIMIT = Await.MAX_TIMEOUT;
     /** A long election timeout, so that a brief stall on this machine does not trigger an election. */
-    private static final RaftSettings.ElectionTimeout LONG_TIMEOUT = RaftSettings.ElectionTimeout.from(Duration.ofSeconds(5));
+    private static final RaftSettings.ElectionTimeout LONG_TIMEOUT =
+            RaftSettings.ElectionTimeout.from(Duration.ofSeconds(5));
+
     private static final UUID GROUP = new UUID(7, 7);
 
     @Test
@@ -49,7 +51,10 @@ class RaftClusterIT {
             RaftNode second = leader(nodes);
             assertThat(keys(second, 100)).isEqualTo(new ApplyResult.KeysReserved(101, 100));
             for (RaftNode node : nodes) {
-                Await.until("every master has applied the entry", LIMIT, () -> node.log.read(MasterState::highestKey) == 200);
+                Await.until(
+                        "every master has applied the entry",
+                        LIMIT,
+                        () -> node.log.read(MasterState::highestKey) == 200);
             }
             first.close();
         } finally {
@@ -114,8 +119,14 @@ class RaftClusterIT {
             Await.until("the first node is the leader", LIMIT, nodes.get(0)::isLeader);
             keys(nodes.get(0), 1);
             for (int call = 0; call < 5; call++) {
-                Await.until("the last heartbeat has aged", LIMIT, () -> silence(leader).toMillis() >= 10);
-                Await.until("the follower receives another heartbeat", LIMIT, () -> silence(leader).toMillis() < 10);
+                Await.until(
+                        "the last heartbeat has aged",
+                        LIMIT,
+                        () -> silence(leader).toMillis() >= 10);
+                Await.until(
+                        "the follower receives another heartbeat",
+                        LIMIT,
+                        () -> silence(leader).toMillis() < 10);
             }
         } finally {
             closeAll(nodes);
@@ -123,7 +134,10 @@ class RaftClusterIT {
     }
 
     private static Duration silence(RaftLog leader) {
-        return leader.progress().stream().flatMap(member -> member.silentFor().stream()).max(Duration::compareTo).orElseThrow();
+        return leader.progress().stream()
+                .flatMap(member -> member.silentFor().stream())
+                .max(Duration::compareTo)
+                .orElseThrow();
     }
 
     @Test
@@ -177,7 +191,8 @@ class RaftClusterIT {
         List<RaftNode> nodes = cluster(directory, 3);
         try {
             RaftNode leader = leader(nodes);
-            RaftNode follower = nodes.stream().filter(node -> node != leader).findFirst().orElseThrow();
+            RaftNode follower =
+                    nodes.stream().filter(node -> node != leader).findFirst().orElseThrow();
             List<MasterMember> members = nodes.stream().map(node -> node.member).toList();
             long highest = 0;
             for (int missing : List.of(1, 32, 63, 64, 65, 96, 127, 128, 129)) {
@@ -186,7 +201,9 @@ class RaftClusterIT {
                 highest += missing;
                 long expected = highest;
                 RaftLog again = follower.open(GROUP, members, LONG_TIMEOUT);
-                Await.until("the follower receives the " + missing + " missing entries", LIMIT,
+                Await.until(
+                        "the follower receives the " + missing + " missing entries",
+                        LIMIT,
                         () -> again.read(MasterState::highestKey) == expected);
             }
         } finally {
@@ -209,8 +226,12 @@ class RaftClusterIT {
                 nodes.add(next);
                 change(first, nodes, next);
             }
-            Await.until("the last node sees all three members", LIMIT, () -> nodes.get(2).log.members().size() == 3);
-            Await.until("the last node has caught up", LIMIT, () -> nodes.get(2).log.read(MasterState::highestKey) == 10);
+            Await.until(
+                    "the last node sees all three members",
+                    LIMIT,
+                    () -> nodes.get(2).log.members().size() == 3);
+            Await.until(
+                    "the last node has caught up", LIMIT, () -> nodes.get(2).log.read(MasterState::highestKey) == 10);
 
             List<RaftNode> rest = nodes.subList(1, 3);
             change(first, rest, nodes.get(2));
@@ -229,12 +250,20 @@ class RaftClusterIT {
         try {
             Await.until("the node is the leader", LIMIT, node::isLeader);
             long term = node.log.leadership().term();
-            var vote = RequestVoteRequestProto.newBuilder().setServerRequest(from(node, new UUID(8, 8))).setCandidateTerm(term + 1).build();
-            assertThatThrownBy(() -> node.receive(RaftMessages.of(RaftMessageKind.REQUEST_VOTE, vote))).as("another group")
+            var vote = RequestVoteRequestProto.newBuilder()
+                    .setServerRequest(from(node, new UUID(8, 8)))
+                    .setCandidateTerm(term + 1)
+                    .build();
+            assertThatThrownBy(() -> node.receive(RaftMessages.of(RaftMessageKind.REQUEST_VOTE, vote)))
+                    .as("another group")
                     .hasMessageContaining("FAILED_PRECONDITION");
             var part = SnapshotChunkProto.newBuilder().setRequestId("a/b");
-            var snapshot = InstallSnapshotRequestProto.newBuilder().setServerRequest(from(node, GROUP)).setSnapshotChunk(part).build();
-            assertThatThrownBy(() -> node.receive(RaftMessages.of(RaftMessageKind.INSTALL_SNAPSHOT, snapshot))).as("a path as the file name")
+            var snapshot = InstallSnapshotRequestProto.newBuilder()
+                    .setServerRequest(from(node, GROUP))
+                    .setSnapshotChunk(part)
+                    .build();
+            assertThatThrownBy(() -> node.receive(RaftMessages.of(RaftMessageKind.INSTALL_SNAPSHOT, snapshot)))
+                    .as("a path as the file name")
                     .hasMessageContaining("has an invalid file name");
             assertThat(node.isLeader()).isTrue();
             assertThat(node.log.leadership().term()).isEqualTo(term);
@@ -244,9 +273,12 @@ class RaftClusterIT {
     }
 
     private static RaftRpcRequestProto from(RaftNode node, UUID group) {
-        return RaftRpcRequestProto.newBuilder().setRequestorId(node.member.id().toByteString())
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(node.member.id().toByteString())
                 .setReplyId(node.member.id().toByteString())
-                .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(RaftGroupId.valueOf(group).toByteString())).build();
+                .setRaftGroupId(RaftGroupIdProto.newBuilder()
+                        .setId(RaftGroupId.valueOf(group).toByteString()))
+                .build();
     }
 
     /**
@@ -274,8 +306,14 @@ class RaftClusterIT {
     }
 
     private static RaftNode leader(List<RaftNode> nodes) throws InterruptedException {
-        return Await.value("one of " + nodes.size() + " masters is the leader", LIMIT,
-                () -> nodes.stream().filter(RaftNode::isLeader).findFirst().map(Optional::of).orElse(Optional.empty()));
+        return Await.value(
+                "one of " + nodes.size() + " masters is the leader",
+                LIMIT,
+                () -> nodes.stream()
+                        .filter(RaftNode::isLeader)
+                        .findFirst()
+                        .map(Optional::of)
+                        .orElse(Optional.empty()));
     }
 
     private static ApplyResult keys(RaftNode node, long count) throws Exception {

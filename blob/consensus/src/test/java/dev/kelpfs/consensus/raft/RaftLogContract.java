@@ -32,7 +32,8 @@ abstract class RaftLogContract extends StateLogContract {
     /**
      * A long election timeout, so that a slow machine does not trigger an election, which the contract does not cover.
      */
-    private static final RaftSettings.ElectionTimeout LONG_TIMEOUT = RaftSettings.ElectionTimeout.from(Duration.ofSeconds(5));
+    private static final RaftSettings.ElectionTimeout LONG_TIMEOUT =
+            RaftSettings.ElectionTimeout.from(Duration.ofSeconds(5));
 
     private final int size;
     private final List<RaftNode> nodes = new ArrayList<>();
@@ -87,8 +88,14 @@ abstract class RaftLogContract extends StateLogContract {
             if (node == nodes.getFirst()) node.openEager(GROUP, members, LONG_TIMEOUT);
             else node.open(GROUP, members, LONG_TIMEOUT);
         }
-        leader = Await.value("one of " + size + " masters is the leader", LIMIT,
-                () -> nodes.stream().filter(RaftNode::isLeader).findFirst().map(Optional::of).orElse(Optional.empty()));
+        leader = Await.value(
+                "one of " + size + " masters is the leader",
+                LIMIT,
+                () -> nodes.stream()
+                        .filter(RaftNode::isLeader)
+                        .findFirst()
+                        .map(Optional::of)
+                        .orElse(Optional.empty()));
         RaftLog log = leader.log;
         if (log == null) throw new IllegalStateException("the leader has no log");
         return log;
@@ -107,7 +114,8 @@ abstract class RaftLogContract extends StateLogContract {
     @Override
     protected int snapshots() throws IOException {
         return (int) LiveDirectory.files(leaderDirectory()).stream()
-                .filter(file -> SNAPSHOT.matcher(file.getFileName().toString()).matches()).count();
+                .filter(file -> SNAPSHOT.matcher(file.getFileName().toString()).matches())
+                .count();
     }
 
     private Path leaderDirectory() {

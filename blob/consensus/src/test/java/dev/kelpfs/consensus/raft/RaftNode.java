@@ -30,12 +30,15 @@ final class RaftNode implements AutoCloseable {
     private final RpcServer server;
     private final Path directory;
     final MasterMember member;
-    @Nullable RaftLog log;
+
+    @Nullable
+    RaftLog log;
 
     RaftNode(Path directory, String incarnation) throws IOException {
         this.directory = directory;
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        this.server = RpcServer.start(runtime, RpcServerOptions.on(List.of(anyPort)), List.of(transportService), () -> "id");
+        this.server =
+                RpcServer.start(runtime, RpcServerOptions.on(List.of(anyPort)), List.of(transportService), () -> "id");
         this.member = new MasterMember(new ServerAddress("127.0.0.1", 1, server.port()), incarnation);
     }
 
@@ -44,12 +47,14 @@ final class RaftNode implements AutoCloseable {
     }
 
     /** Opens a log that starts an election immediately, regardless of the timeout. */
-    RaftLog openEager(UUID group, List<MasterMember> founders, RaftSettings.ElectionTimeout election) throws IOException {
+    RaftLog openEager(UUID group, List<MasterMember> founders, RaftSettings.ElectionTimeout election)
+            throws IOException {
         return open(new RaftSettings(directory, member, group, founders, election, true));
     }
 
     private RaftLog open(RaftSettings settings) throws IOException {
-        RaftLog opened = RaftLog.open(settings, RealDisk.create(), Ticker.system(), new SecureRandom(), channels, transportService);
+        RaftLog opened = RaftLog.open(
+                settings, RealDisk.create(), Ticker.system(), new SecureRandom(), channels, transportService);
         log = opened;
         return opened;
     }

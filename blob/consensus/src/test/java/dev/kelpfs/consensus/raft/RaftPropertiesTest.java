@@ -15,8 +15,9 @@ class RaftPropertiesTest {
     @Test
     void survivesDayLongSuspend() {
         MasterMember self = new MasterMember(new ServerAddress("a", 9333, 19333), "1");
-        var properties = RaftProperties.of(
-                new RaftSettings(Path.of("raft"), self, new UUID(1, 1), List.of(self), RaftSettings.ElectionTimeout.DEFAULT));
-        assertThat(RaftServerConfigKeys.closeThreshold(properties).toLong(TimeUnit.DAYS)).isGreaterThan(1);
+        var properties = RaftProperties.of(new RaftSettings(
+                Path.of("raft"), self, new UUID(1, 1), List.of(self), RaftSettings.ElectionTimeout.DEFAULT));
+        assertThat(RaftServerConfigKeys.closeThreshold(properties).toLong(TimeUnit.DAYS))
+                .isGreaterThan(1);
     }
 }

@@ -73,8 +73,10 @@ class SilenceToleranceTest {
     }
 
     private void leaderSends() throws IOException {
-        watched.appendEntries(
-                AppendEntriesRequestProto.newBuilder().setLeaderTerm(1).addEntries(LogEntryProto.newBuilder().setIndex(7)).build());
+        watched.appendEntries(AppendEntriesRequestProto.newBuilder()
+                .setLeaderTerm(1)
+                .addEntries(LogEntryProto.newBuilder().setIndex(7))
+                .build());
     }
 
     /** Returns the requests delivered while the leader is silent for five seconds. */
@@ -104,7 +106,8 @@ class SilenceToleranceTest {
         leaderIsSlow();
         List<AppendEntriesRequestProto> repeated = deliveredDuringSilence();
         assertThat(repeated).as("one per heartbeat interval for a second").hasSize(9);
-        assertThat(repeated).allSatisfy(heartbeat -> assertThat(heartbeat.getEntriesCount()).isZero());
+        assertThat(repeated)
+                .allSatisfy(heartbeat -> assertThat(heartbeat.getEntriesCount()).isZero());
     }
 
     @Test

@@ -32,9 +32,11 @@ class LocalLogTest extends StateLogContract {
     private static final int SMALL_LOG_BYTES = 600;
 
     private final AtomicBoolean broken = new AtomicBoolean();
-    private final FaultyDisk disk = new FaultyDisk(new MemoryDisk(), call -> call.kind() == DiskCall.Kind.SYNC && broken.get()
-            ? new Fault.Fail(new IOException("bad disk"), 0)
-            : Fault.NONE);
+    private final FaultyDisk disk = new FaultyDisk(
+            new MemoryDisk(),
+            call -> call.kind() == DiskCall.Kind.SYNC && broken.get()
+                    ? new Fault.Fail(new IOException("bad disk"), 0)
+                    : Fault.NONE);
     private final List<LocalLog> opened = new ArrayList<>();
 
     @Override
@@ -77,7 +79,8 @@ class LocalLogTest extends StateLogContract {
         StateLog log = open();
         assertThat(log.leadership()).isEqualTo(new Leadership.Leading(1));
         assertThat(log.holdsLease()).isTrue();
-        for (int i = 0; i < 200; i++) log.propose(StateCommands.reserveKeys(1, 0)).get(60, TimeUnit.SECONDS);
+        for (int i = 0; i < 200; i++)
+            log.propose(StateCommands.reserveKeys(1, 0)).get(60, TimeUnit.SECONDS);
         Await.until("a snapshot has truncated the log", LIMIT, () -> disk.size(LOG) < 10 * SMALL_LOG_BYTES);
     }
 
@@ -127,7 +130,9 @@ class LocalLogTest extends StateLogContract {
             keys(log, 100);
         }
         disk.delete(LOG);
-        assertThatThrownBy(() -> open(disk)).isInstanceOf(CorruptStateException.class).hasMessageContaining("missing");
+        assertThatThrownBy(() -> open(disk))
+                .isInstanceOf(CorruptStateException.class)
+                .hasMessageContaining("missing");
     }
 
     @Test
@@ -140,7 +145,9 @@ class LocalLogTest extends StateLogContract {
             for (int restart = 0; restart < 4; restart++) {
                 FaultyDisk faulty = new FaultyDisk(disk, FaultPlan.crashAt(random.nextInt(1, 60), random.nextInt(100)));
                 highestKnown = runUntilCrash(faulty, highestKnown, random);
-                disk = random.nextBoolean() ? faulty.afterProcessDeath() : faulty.afterPowerLoss(PowerLossChoices.random(random));
+                disk = random.nextBoolean()
+                        ? faulty.afterProcessDeath()
+                        : faulty.afterPowerLoss(PowerLossChoices.random(random));
             }
         }
     }
@@ -151,7 +158,8 @@ class LocalLogTest extends StateLogContract {
         try (LocalLog log = LocalLog.open(disk, DIRECTORY, Ticker.system(), "test", SMALL_LOG_BYTES)) {
             for (int i = 0; i < 40; i++) {
                 List<CompletableFuture<ApplyResult>> together = new ArrayList<>();
-                for (int k = random.nextInt(1, 4); k > 0; k--) together.add(log.propose(StateCommands.reserveKeys(10, 0)));
+                for (int k = random.nextInt(1, 4); k > 0; k--)
+                    together.add(log.propose(StateCommands.reserveKeys(10, 0)));
                 for (CompletableFuture<ApplyResult> result : together) {
                     ApplyResult.KeysReserved range = (ApplyResult.KeysReserved) result.get(60, TimeUnit.SECONDS);
                     assertThat(range.first()).isGreaterThan(highest);

@@ -27,6 +27,7 @@ public abstract class StateLogContract {
     private static final int FLOOD = 20_000;
     /** The retained snapshots plus one in progress. */
     private static final int MAX_SNAPSHOTS = 3;
+
     private static final int LARGE_BYTES = 1 << 20;
     private static final int MAX_LARGE = 100;
 
@@ -60,7 +61,8 @@ public abstract class StateLogContract {
         StateLog log = open();
         List<CompletableFuture<ApplyResult>> results = new ArrayList<>();
         for (int i = 0; i < MANY; i++) results.add(log.propose(StateCommands.reserveKeys(1, 0)));
-        for (int i = 0; i < MANY; i++) assertThat(get(results.get(i))).isEqualTo(new ApplyResult.KeysReserved(i + 1, 1));
+        for (int i = 0; i < MANY; i++)
+            assertThat(get(results.get(i))).isEqualTo(new ApplyResult.KeysReserved(i + 1, 1));
         assertThat(log.read(MasterState::highestKey)).isEqualTo(MANY);
     }
 
@@ -108,7 +110,9 @@ public abstract class StateLogContract {
         log.close();
         assertThat(seen.getLast()).isEqualTo(log.leadership()).isInstanceOf(Leadership.Failed.class);
         assertThat(((Leadership.Failed) seen.getLast()).reason()).contains("shutting down");
-        assertThat(seen).isSortedAccordingTo((one, next) -> Long.compare(one.term(), next.term())).doesNotHaveDuplicates();
+        assertThat(seen)
+                .isSortedAccordingTo((one, next) -> Long.compare(one.term(), next.term()))
+                .doesNotHaveDuplicates();
         assertThat(open().leadership().term()).isGreaterThanOrEqualTo(term);
     }
 
@@ -117,7 +121,8 @@ public abstract class StateLogContract {
         StateLog log = open();
         get(log.propose(StateCommands.reserveKeys(7, 0)));
         log.close();
-        assertThatThrownBy(() -> get(log.propose(StateCommands.reserveKeys(1, 0)))).isInstanceOf(ExecutionException.class)
+        assertThatThrownBy(() -> get(log.propose(StateCommands.reserveKeys(1, 0))))
+                .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(NotCommittedException.class);
         assertThat(log.read(MasterState::highestKey)).isEqualTo(7);
         assertThat(open().read(MasterState::highestKey)).isEqualTo(7);
@@ -144,9 +149,11 @@ public abstract class StateLogContract {
         }
         Await.until("some commands are committed", LIMIT, () -> highest.get() > 20);
         log.close();
-        for (Thread proposer : proposers) assertThat(proposer.join(LIMIT)).as("every proposal completes").isTrue();
+        for (Thread proposer : proposers)
+            assertThat(proposer.join(LIMIT)).as("every proposal completes").isTrue();
         for (CompletableFuture<ApplyResult> result : results) {
-            if (result.isCompletedExceptionally()) assertThat(result.exceptionNow()).isInstanceOf(NotCommittedException.class);
+            if (result.isCompletedExceptionally())
+                assertThat(result.exceptionNow()).isInstanceOf(NotCommittedException.class);
         }
         assertThat(open().read(MasterState::highestKey)).isGreaterThanOrEqualTo(highest.get());
     }
@@ -166,7 +173,8 @@ public abstract class StateLogContract {
         }
         assertThat(accepted).isPositive();
         assertThat(log.read(MasterState::highestKey)).isEqualTo(accepted);
-        assertThat(get(log.propose(StateCommands.reserveKeys(1, 0)))).isEqualTo(new ApplyResult.KeysReserved(accepted + 1, 1));
+        assertThat(get(log.propose(StateCommands.reserveKeys(1, 0))))
+                .isEqualTo(new ApplyResult.KeysReserved(accepted + 1, 1));
     }
 
     @Test
@@ -174,7 +182,8 @@ public abstract class StateLogContract {
         StateLog log = open();
         get(log.propose(StateCommands.foundCluster("c")));
         assertThat(get(log.propose(ofBytes(StateLog.MAX_COMMAND_BYTES)))).isEqualTo(new ApplyResult.Founded("c"));
-        assertThatThrownBy(() -> get(log.propose(ofBytes(StateLog.MAX_COMMAND_BYTES + 1)))).isInstanceOf(ExecutionException.class)
+        assertThatThrownBy(() -> get(log.propose(ofBytes(StateLog.MAX_COMMAND_BYTES + 1))))
+                .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(NotCommittedException.class)
                 .hasMessageContaining(Integer.toString(StateLog.MAX_COMMAND_BYTES))
                 .hasMessageContaining(Integer.toString(StateLog.MAX_COMMAND_BYTES + 1));
@@ -192,11 +201,19 @@ public abstract class StateLogContract {
         get(log.propose(StateCommands.reserveKeys(7, 0)));
         breakDisk();
         assertThatThrownBy(() -> {
-            for (int i = 0; i < MAX_LARGE; i++) get(log.propose(ofBytes(LARGE_BYTES)));
-        }).isInstanceOf(ExecutionException.class).hasCauseInstanceOf(NotCommittedException.class).message().isNotBlank();
-        Await.until("the failure is reported", LIMIT, () -> seen.getLast() instanceof Leadership.Failed(var _, var reason) && !reason.isBlank());
+                    for (int i = 0; i < MAX_LARGE; i++) get(log.propose(ofBytes(LARGE_BYTES)));
+                })
+                .isInstanceOf(ExecutionException.class)
+                .hasCauseInstanceOf(NotCommittedException.class)
+                .message()
+                .isNotBlank();
+        Await.until(
+                "the failure is reported",
+                LIMIT,
+                () -> seen.getLast() instanceof Leadership.Failed(var _, var reason) && !reason.isBlank());
         assertThat(log.leadership()).isEqualTo(seen.getLast());
-        assertThatThrownBy(() -> get(log.propose(StateCommands.reserveKeys(1, 0)))).hasCauseInstanceOf(NotCommittedException.class);
+        assertThatThrownBy(() -> get(log.propose(StateCommands.reserveKeys(1, 0))))
+                .hasCauseInstanceOf(NotCommittedException.class);
         assertThat(log.read(MasterState::highestKey)).isEqualTo(7);
         log.close();
         repairDisk();

@@ -17,14 +17,21 @@ import dev.kelpfs.master.topology.LayoutKey;
  * @param memoryMapMaxSizeMib passed through to volume servers
  */
 public record AssignOptions(
-        long count, LayoutKey key, PlacementConstraints constraints, long fileBytes, int growVolumes, long preallocateBytes,
-                int memoryMapMaxSizeMib) {
+        long count,
+        LayoutKey key,
+        PlacementConstraints constraints,
+        long fileBytes,
+        int growVolumes,
+        long preallocateBytes,
+        int memoryMapMaxSizeMib) {
     public AssignOptions {
         if (count < 1 || count > FileKeys.MAX_COUNT) {
-            throw new IllegalArgumentException("count must be between 1 and " + FileKeys.MAX_COUNT + ", got " + Long.toUnsignedString(count));
+            throw new IllegalArgumentException(
+                    "count must be between 1 and " + FileKeys.MAX_COUNT + ", got " + Long.toUnsignedString(count));
         }
         if (fileBytes < 0) throw new IllegalArgumentException("dataSize must not be negative, got " + fileBytes);
-        if (preallocateBytes < 0) throw new IllegalArgumentException("preallocate must not be negative, got " + preallocateBytes);
+        if (preallocateBytes < 0)
+            throw new IllegalArgumentException("preallocate must not be negative, got " + preallocateBytes);
         growVolumes = Math.clamp(growVolumes, 0, GrowthSettings.MAX_VOLUMES);
     }
 

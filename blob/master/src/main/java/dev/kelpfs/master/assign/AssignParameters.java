@@ -15,8 +15,18 @@ import java.util.OptionalLong;
  * @param preallocateBytes the disk space to preallocate for each new volume, or empty for the configured size
  */
 public record AssignParameters(
-        long count, String collection, String replication, String ttl, String diskType, String dataCenter, String rack,
-        String dataNode, long fileBytes, int growVolumes, OptionalLong preallocateBytes, int memoryMapMaxSizeMib) {
+        long count,
+        String collection,
+        String replication,
+        String ttl,
+        String diskType,
+        String dataCenter,
+        String rack,
+        String dataNode,
+        long fileBytes,
+        int growVolumes,
+        OptionalLong preallocateBytes,
+        int memoryMapMaxSizeMib) {
 
     /**
      * The configured defaults.
@@ -33,8 +43,14 @@ public record AssignParameters(
      */
     public AssignOptions read(Defaults defaults) {
         LayoutKey key = layout(defaults);
-        return new AssignOptions(count == 0 ? 1 : count, key, constraints(key), fileBytes, growVolumes,
-                preallocateBytes.orElse(defaults.preallocateBytes), memoryMapMaxSizeMib);
+        return new AssignOptions(
+                count == 0 ? 1 : count,
+                key,
+                constraints(key),
+                fileBytes,
+                growVolumes,
+                preallocateBytes.orElse(defaults.preallocateBytes),
+                memoryMapMaxSizeMib);
     }
 
     /**
@@ -45,7 +61,12 @@ public record AssignParameters(
     public GrowthRequest readGrowth(Defaults defaults) {
         LayoutKey key = layout(defaults);
         return new GrowthRequest(
-                key, constraints(key), growVolumes, preallocateBytes.orElse(defaults.preallocateBytes), memoryMapMaxSizeMib, true);
+                key,
+                constraints(key),
+                growVolumes,
+                preallocateBytes.orElse(defaults.preallocateBytes),
+                memoryMapMaxSizeMib,
+                true);
     }
 
     private LayoutKey layout(Defaults defaults) {

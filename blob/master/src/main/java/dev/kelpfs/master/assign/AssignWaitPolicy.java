@@ -18,9 +18,10 @@ import java.time.Duration;
  * @param newLeaderAge how long after an election servers may still be missing
  * @param firstServerAge like {@code newLeaderAge}, but while no server has connected
  */
-public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duration newLeaderAge, Duration firstServerAge) {
-    public static final AssignWaitPolicy DEFAULT = new AssignWaitPolicy(Duration.ofSeconds(10), Duration.ofSeconds(9),
-            Duration.ofSeconds(10), Duration.ofMinutes(1));
+public record AssignWaitPolicy(
+        Duration maxWait, Duration maxServerWait, Duration newLeaderAge, Duration firstServerAge) {
+    public static final AssignWaitPolicy DEFAULT = new AssignWaitPolicy(
+            Duration.ofSeconds(10), Duration.ofSeconds(9), Duration.ofSeconds(10), Duration.ofMinutes(1));
 
     /** The condition that a request is waiting on. */
     sealed interface Situation {
@@ -66,50 +67,70 @@ public record AssignWaitPolicy(Duration maxWait, Duration maxServerWait, Duratio
         Duration newUntil = state instanceof Situation.NoServer ? firstServerAge : newLeaderAge;
         Duration leftForServers = leaderAge.compareTo(newUntil) < 0 ? maxServerWait.minus(waited) : Duration.ZERO;
         return switch (state) {
-            case Situation.WaitingForKeys() -> left.isPositive()
-                    ? new Step.Wait(left, false)
-                    : retryLater("file keys are still being reserved; see the master's log for the cause of the delay");
+            case Situation.WaitingForKeys() ->
+                left.isPositive()
+                        ? new Step.Wait(left, false)
+                        : retryLater(
+                                "file keys are still being reserved; see the master's log for the cause of the delay");
             case Situation.WaitingForRegistry(var options) -> waitForRegistry(options, left);
-            case Situation.GrowthDisabled(var options) -> new Step.Respond(new AssignOutcome.Rejected(
-                    notFound(options) + "no writable volumes, and growth is disabled by master.volume_growth.disable;" + " create some with /vol/grow"));
-            case Situation.Impossible(var options, var reason, var dataCenterKnown) -> leftForServers.isPositive()
-                    ? new Step.Wait(leftForServers, false)
-                    : new Step.Respond(dataCenterKnown ? new AssignOutcome.Rejected(notFound(options) + reason)
-                            : new AssignOutcome.UnknownDataCenter(reason));
-            case Situation.NoServer(var options, var reason) -> leftForServers.isPositive()
-                    ? new Step.Wait(leftForServers, false)
-                    : new Step.Respond(new AssignOutcome.Rejected(
-                            notFound(options) + reason, options.key().diskType().equals(DiskType.HDD)));
-            case Situation.NoSlots(var options, var reason) -> leftForServers.isPositive()
-                    ? new Step.Wait(leftForServers, false)
-                    : new Step.Respond(noSlots(options, reason));
-            case Situation.Unavailable(var options, var reason) -> leftForServers.isPositive()
-                    ? new Step.Wait(leftForServers, false)
-                    : retryLater("no writable volumes for {" + options.key().describe() + "}, and none can be created right now: " + reason);
+            case Situation.GrowthDisabled(var options) ->
+                new Step.Respond(new AssignOutcome.Rejected(notFound(options)
+                        + "no writable volumes, and growth is disabled by master.volume_growth.disable;"
+                        + " create some with /vol/grow"));
+            case Situation.Impossible(var options, var reason, var dataCenterKnown) ->
+                leftForServers.isPositive()
+                        ? new Step.Wait(leftForServers, false)
+                        : new Step.Respond(
+                                dataCenterKnown
+                                        ? new AssignOutcome.Rejected(notFound(options) + reason)
+                                        : new AssignOutcome.UnknownDataCenter(reason));
+            case Situation.NoServer(var options, var reason) ->
+                leftForServers.isPositive()
+                        ? new Step.Wait(leftForServers, false)
+                        : new Step.Respond(new AssignOutcome.Rejected(
+                                notFound(options) + reason,
+                                options.key().diskType().equals(DiskType.HDD)));
+            case Situation.NoSlots(var options, var reason) ->
+                leftForServers.isPositive()
+                        ? new Step.Wait(leftForServers, false)
+                        : new Step.Respond(noSlots(options, reason));
+            case Situation.Unavailable(var options, var reason) ->
+                leftForServers.isPositive()
+                        ? new Step.Wait(leftForServers, false)
+                        : retryLater("no writable volumes for {" + options.key().describe()
+                                + "}, and none can be created right now: " + reason);
             case Situation.Growing(var options, var result) -> afterGrowth(options, result, left, leftForServers);
         };
     }
 
     private Step afterGrowth(AssignOptions options, Growth.Result result, Duration left, Duration leftForServers) {
         return switch (result) {
-            case Growth.Result.Running() -> left.isPositive() ? new Step.Wait(left, false)
-                    : retryLater("no writable volumes for {" + options.key().describe() + "}, volume growth in progress");
+            case Growth.Result.Running() ->
+                left.isPositive()
+                        ? new Step.Wait(left, false)
+                        : retryLater("no writable volumes for {" + options.key().describe()
+                                + "}, volume growth in progress");
             // The new volumes become writable as soon as the registry contains them.
             case Growth.Result.Grown _ -> waitForRegistry(options, left);
             case Growth.Result.Failed(var reason) ->
-                retryLater("no writable volumes for {" + options.key().describe() + "}, growth failed and will be retried: " + reason);
-            case Growth.Result.Impossible(var reason) -> leftForServers.isPositive()
-                    ? new Step.Wait(leftForServers, true)
-                    : new Step.Respond(new AssignOutcome.Rejected(notFound(options) + reason));
-            case Growth.Result.NoSlots(var reason) -> leftForServers.isPositive()
-                    ? new Step.Wait(leftForServers, true)
-                    : new Step.Respond(noSlots(options, reason));
+                retryLater("no writable volumes for {" + options.key().describe()
+                        + "}, growth failed and will be retried: " + reason);
+            case Growth.Result.Impossible(var reason) ->
+                leftForServers.isPositive()
+                        ? new Step.Wait(leftForServers, true)
+                        : new Step.Respond(new AssignOutcome.Rejected(notFound(options) + reason));
+            case Growth.Result.NoSlots(var reason) ->
+                leftForServers.isPositive()
+                        ? new Step.Wait(leftForServers, true)
+                        : new Step.Respond(noSlots(options, reason));
         };
     }
 
     private static Step waitForRegistry(AssignOptions options, Duration left) {
-        return left.isPositive() ? new Step.Wait(left, false)
-                : retryLater("no writable volumes for {" + options.key().describe() + "}, new ones are not in the registry yet");
+        return left.isPositive()
+                ? new Step.Wait(left, false)
+                : retryLater("no writable volumes for {" + options.key().describe()
+                        + "}, new ones are not in the registry yet");
     }
 
     private static AssignOutcome noSlots(AssignOptions options, String reason) {

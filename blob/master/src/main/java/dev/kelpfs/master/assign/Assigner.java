@@ -49,8 +49,16 @@ public final class Assigner {
      * @param onFailure called for every request that could not be served, even after waiting
      */
     public Assigner(
-            LiveTopology topology, FileKeys keys, VolumeGrower grower, AssignWaitPolicy waitPolicy, Supplier<Duration> leaderAge,
-            BooleanSupplier mayAssign, Ticker ticker, RandomGenerator placementRandom, StripedRandom random, Runnable onFailure) {
+            LiveTopology topology,
+            FileKeys keys,
+            VolumeGrower grower,
+            AssignWaitPolicy waitPolicy,
+            Supplier<Duration> leaderAge,
+            BooleanSupplier mayAssign,
+            Ticker ticker,
+            RandomGenerator placementRandom,
+            StripedRandom random,
+            Runnable onFailure) {
         this.topology = topology;
         this.keys = keys;
         this.grower = grower;
@@ -93,8 +101,10 @@ public final class Assigner {
         return outcome;
     }
 
-    private AssignOutcome assignWithinLimit(AssignOptions options, BooleanSupplier abandoned) throws InterruptedException {
-        if (!waiting.tryAcquire()) return new AssignOutcome.RetryLater(MAX_WAITING + " requests are already waiting for volumes", 1);
+    private AssignOutcome assignWithinLimit(AssignOptions options, BooleanSupplier abandoned)
+            throws InterruptedException {
+        if (!waiting.tryAcquire())
+            return new AssignOutcome.RetryLater(MAX_WAITING + " requests are already waiting for volumes", 1);
         try {
             return assignWithWait(options, abandoned);
         } finally {
@@ -129,11 +139,14 @@ public final class Assigner {
     }
 
     private static boolean isIrrelevant(Growth growth, AssignOptions options) {
-        return (growth.isDone() || growth.isWaitingForServers()) && !growth.request().constraints().equals(options.constraints());
+        return (growth.isDone() || growth.isWaitingForServers())
+                && !growth.request().constraints().equals(options.constraints());
     }
 
     private boolean lacksWritableVolume(AssignOptions options) {
-        return topology.writable(options.key()).pick(options.constraints(), random::below).isEmpty();
+        return topology.writable(options.key())
+                .pick(options.constraints(), random::below)
+                .isEmpty();
     }
 
     /**
@@ -143,41 +156,50 @@ public final class Assigner {
     private @Nullable Growth joinOrStartGrowth(AssignOptions options) {
         Optional<Growth> running = grower.findRunning(options.growth());
         if (running.isPresent()) return running.get();
-        return !grower.isDisabled() && choose(options) instanceof PlacementResult.Chosen ? grower.grow(options.growth()) : null;
+        return !grower.isDisabled() && choose(options) instanceof PlacementResult.Chosen
+                ? grower.grow(options.growth())
+                : null;
     }
 
     /** Checks whether the servers could host a new volume now. */
     private PlacementResult choose(AssignOptions options) {
-        return PlacementRule.choose(topology.candidates(options.key().diskType()), options.constraints(), placementRandom);
+        return PlacementRule.choose(
+                topology.candidates(options.key().diskType()), options.constraints(), placementRandom);
     }
 
     private AssignWaitPolicy.Situation situation(AssignOptions options, @Nullable Growth growth) {
-        if (growth != null && growth.result() instanceof Growth.Result.Impossible(var reason) && isWithoutServers(options)) {
+        if (growth != null
+                && growth.result() instanceof Growth.Result.Impossible(var reason)
+                && isWithoutServers(options)) {
             return new AssignWaitPolicy.Situation.NoServer(options, reason);
         }
         if (growth != null) return new AssignWaitPolicy.Situation.Growing(options, growth.result());
         if (!lacksWritableVolume(options)) return new AssignWaitPolicy.Situation.WaitingForKeys();
-        if (topology.isWaitingForRegistry(options.key())) return new AssignWaitPolicy.Situation.WaitingForRegistry(options);
+        if (topology.isWaitingForRegistry(options.key()))
+            return new AssignWaitPolicy.Situation.WaitingForRegistry(options);
         if (grower.isDisabled()) return new AssignWaitPolicy.Situation.GrowthDisabled(options);
         return switch (choose(options)) {
-            case PlacementResult.Impossible(var reason) when isWithoutServers(options) ->
-                new AssignWaitPolicy.Situation.NoServer(options, reason);
-            case PlacementResult.Impossible(var reason) -> new AssignWaitPolicy.Situation.Impossible(options, reason,
-                    isDataCenterKnown(options));
+            case PlacementResult.Impossible(var reason)
+            when isWithoutServers(options) -> new AssignWaitPolicy.Situation.NoServer(options, reason);
+            case PlacementResult.Impossible(var reason) ->
+                new AssignWaitPolicy.Situation.Impossible(options, reason, isDataCenterKnown(options));
             case PlacementResult.NoSlots(var reason) -> new AssignWaitPolicy.Situation.NoSlots(options, reason);
             case PlacementResult.Unavailable(var reason) -> new AssignWaitPolicy.Situation.Unavailable(options, reason);
             // A server has just connected. The next round starts the growth.
-            case PlacementResult.Chosen _ -> new AssignWaitPolicy.Situation.Growing(options, new Growth.Result.Running());
+            case PlacementResult.Chosen _ ->
+                new AssignWaitPolicy.Situation.Growing(options, new Growth.Result.Running());
         };
     }
 
     private boolean isWithoutServers(AssignOptions options) {
-        return options.constraints().dataCenter().isEmpty() && topology.candidates(options.key().diskType()).isEmpty();
+        return options.constraints().dataCenter().isEmpty()
+                && topology.candidates(options.key().diskType()).isEmpty();
     }
 
     private boolean isDataCenterKnown(AssignOptions options) {
         String requested = options.constraints().dataCenter();
         return requested.isEmpty()
-                || topology.candidates(options.key().diskType()).stream().anyMatch(candidate -> candidate.dataCenter().equals(requested));
+                || topology.candidates(options.key().diskType()).stream()
+                        .anyMatch(candidate -> candidate.dataCenter().equals(requested));
     }
 }

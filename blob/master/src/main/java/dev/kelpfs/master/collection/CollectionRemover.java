@@ -73,8 +73,12 @@ public final class CollectionRemover {
      * @param threads must tolerate many blocked tasks
      */
     public CollectionRemover(
-            LiveTopology topology, VolumeGrower grower, VolumeServerCalls servers, Function<String, List<String>> absentHolders,
-            Supplier<List<String>> absentFilers, ExecutorService threads) {
+            LiveTopology topology,
+            VolumeGrower grower,
+            VolumeServerCalls servers,
+            Function<String, List<String>> absentHolders,
+            Supplier<List<String>> absentFilers,
+            ExecutorService threads) {
         this.topology = topology;
         this.grower = grower;
         this.servers = servers;
@@ -102,7 +106,8 @@ public final class CollectionRemover {
 
     private Result removeWithoutGrowth(String collection) throws InterruptedException {
         if (!grower.cancelGrowth(collection, GROWTH_SECONDS)) {
-            return new Result.Incomplete("volumes of collection \"" + collection + "\" are still being created on a slow server; nothing was deleted. Retry in a minute");
+            return new Result.Incomplete("volumes of collection \"" + collection
+                    + "\" are still being created on a slow server; nothing was deleted. Retry in a minute");
         }
         List<NodeLocation> holders = topology.holders(collection);
         List<String> absent = absentHolders.apply(collection);
@@ -111,7 +116,10 @@ public final class CollectionRemover {
         }
         List<String> filers = absentFilers.get();
         if (!filers.isEmpty()) {
-            return new Result.Rejected("collection \"" + collection + "\" may hold data for files whose filer is offline;" + " nothing was deleted. Start the filer or, if it is permanently lost, run cluster.forget" + " -filer=<host:port> in weed shell. Offline: " + String.join(", ", filers));
+            return new Result.Rejected(
+                    "collection \"" + collection + "\" may hold data for files whose filer is offline;"
+                            + " nothing was deleted. Start the filer or, if it is permanently lost, run cluster.forget"
+                            + " -filer=<host:port> in weed shell. Offline: " + String.join(", ", filers));
         }
         List<Future<String>> deletions = new ArrayList<>();
         for (NodeLocation holder : holders) deletions.add(threads.submit(() -> removeOn(holder, collection)));
@@ -121,15 +129,21 @@ public final class CollectionRemover {
             if (!failure.isEmpty()) failures.add(failure);
         }
         if (!absent.isEmpty()) {
-            failures.add(String.join(", ", absent) + " " + (absent.size() == 1 ? "is " : "are ") + "disconnected or missing a disk that holds volumes of this collection (see cluster.check)");
+            failures.add(String.join(", ", absent) + " " + (absent.size() == 1 ? "is " : "are ")
+                    + "disconnected or missing a disk that holds volumes of this collection (see cluster.check)");
         }
-        LOG.info("Collection \"{}\" was deleted on {} of {} servers{}", collection, holders.size() - failedServers(failures, absent),
-                holders.size() + absent.size(), failures.isEmpty() ? "" : "; " + String.join("; ", failures));
+        LOG.info(
+                "Collection \"{}\" was deleted on {} of {} servers{}",
+                collection,
+                holders.size() - failedServers(failures, absent),
+                holders.size() + absent.size(),
+                failures.isEmpty() ? "" : "; " + String.join("; ", failures));
         if (failures.isEmpty()) {
             topology.forgetCollection(collection);
             return new Result.Removed(holders.size());
         }
-        return new Result.Incomplete("collection \"" + collection + "\" was only partially deleted: " + String.join("; ", failures) + ". Fix the cause and delete it again");
+        return new Result.Incomplete("collection \"" + collection + "\" was only partially deleted: "
+                + String.join("; ", failures) + ". Fix the cause and delete it again");
     }
 
     private static int failedServers(List<String> failures, List<String> absent) {
@@ -142,7 +156,8 @@ public final class CollectionRemover {
      * @return the failure reason, or the empty string on success
      */
     private String removeOn(NodeLocation holder, String collection) {
-        DeleteCollectionRequest request = DeleteCollectionRequest.newBuilder().setCollection(collection).build();
+        DeleteCollectionRequest request =
+                DeleteCollectionRequest.newBuilder().setCollection(collection).build();
         try {
             servers.call(holder, DEADLINE, "failed to delete the collection", stub -> stub.deleteCollection(request));
         } catch (IOException failedServers) {

@@ -32,7 +32,8 @@ public final class FailedWriteForwarder {
     public void forward(FailedWrite report) {
         Optional<ServerAddress> leader = leaderTracker.current().map(LeaderTracker.Leader::address);
         if (leader.isEmpty() || !permits.tryAcquire()) return;
-        MastersGrpc.newStub(channels.to(leader.get())).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        MastersGrpc.newStub(channels.to(leader.get()))
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .reportFailedWrite(report.toBuilder().setForwarded(true).build(), new PermitRelease());
     }
 

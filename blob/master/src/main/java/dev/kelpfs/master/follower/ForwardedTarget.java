@@ -31,7 +31,11 @@ final class ForwardedTarget {
     private static void append(String raw, StringBuilder out) {
         for (int i = 0; i < raw.length(); i++) {
             char c = raw.charAt(i);
-            boolean stays = c == '%' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || ALLOWED.indexOf(c) >= 0;
+            boolean stays = c == '%'
+                    || (c >= 'a' && c <= 'z')
+                    || (c >= 'A' && c <= 'Z')
+                    || (c >= '0' && c <= '9')
+                    || ALLOWED.indexOf(c) >= 0;
             if (stays) out.append(c);
             else out.append('%').append(HEX[c >> 4 & 15]).append(HEX[c & 15]);
         }
@@ -39,7 +43,8 @@ final class ForwardedTarget {
 
     private static boolean hasValidEscapes(String part) {
         for (int i = part.indexOf('%'); i >= 0; i = part.indexOf('%', i + ESCAPE_CHARS)) {
-            boolean good = i + 2 < part.length() && Character.digit(part.charAt(i + 1), 16) >= 0
+            boolean good = i + 2 < part.length()
+                    && Character.digit(part.charAt(i + 1), 16) >= 0
                     && Character.digit(part.charAt(i + 2), 16) >= 0;
             if (!good) return false;
         }

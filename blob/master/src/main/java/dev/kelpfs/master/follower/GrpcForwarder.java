@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 /** Forwards unary gRPC calls to the leader, over at most one hop. Thread-safe; calls block. */
 public final class GrpcForwarder {
     /** Header that marks a forwarded call, which the receiver does not forward again. */
-    public static final Metadata.Key<String> FORWARDED = Metadata.Key.of("kelp-forwarded-by", Metadata.ASCII_STRING_MARSHALLER);
-
+    public static final Metadata.Key<String> FORWARDED =
+            Metadata.Key.of("kelp-forwarded-by", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final int TIMEOUT_SECONDS = 120;
     /**
@@ -37,7 +37,8 @@ public final class GrpcForwarder {
     private final RpcChannels channels;
     private final Metadata headers = new Metadata();
 
-    public GrpcForwarder(LeaderWaitQueue waitQueue, LeaderResponseWaiter responseWaiter, RpcChannels channels, ServerAddress self) {
+    public GrpcForwarder(
+            LeaderWaitQueue waitQueue, LeaderResponseWaiter responseWaiter, RpcChannels channels, ServerAddress self) {
         this.waitQueue = waitQueue;
         this.responseWaiter = responseWaiter;
         this.channels = channels;
@@ -66,7 +67,8 @@ public final class GrpcForwarder {
             throws LeaderWaitQueue.RetryableException, InterruptedException {
         ManagedChannel channel = channels.to(leader.address());
         boolean isVacuum = "VacuumVolume".equals(method.getBareMethodName());
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(isVacuum ? VACUUM_TIMEOUT_SECONDS : TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(
+                isVacuum ? VACUUM_TIMEOUT_SECONDS : TIMEOUT_SECONDS, TimeUnit.SECONDS);
         Channel marked = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
         ListenableFuture<A> response = ClientCalls.futureUnaryCall(marked.newCall(method, options), request);
         try {
@@ -78,12 +80,14 @@ public final class GrpcForwarder {
         }
     }
 
-    private static StatusRuntimeException outcome(Throwable failure, boolean idempotent) throws LeaderWaitQueue.RetryableException {
+    private static StatusRuntimeException outcome(Throwable failure, boolean idempotent)
+            throws LeaderWaitQueue.RetryableException {
         Status status = Status.fromThrowable(failure);
         boolean rejected = status.getCode() == Status.Code.UNAVAILABLE
                 && (NotLeader.is(status) || ConnectFailures.isUnsent(status));
         if (rejected || (idempotent && status.getCode() == Status.Code.UNAVAILABLE)) {
-            throw new LeaderWaitQueue.RetryableException(String.valueOf(status.getDescription()), status.asRuntimeException());
+            throw new LeaderWaitQueue.RetryableException(
+                    String.valueOf(status.getDescription()), status.asRuntimeException());
         }
         return ErrorCode.of(failure).asRuntimeException(status);
     }

@@ -51,15 +51,28 @@ public final class HttpForwarder implements AutoCloseable {
      */
     private static final Map<String, Duration> SLOW_PATH_TIMEOUTS =
             Map.of("/vol/vacuum", Duration.ofHours(24), "/submit", Duration.ofMinutes(31));
+
     private static final int SMALL_BODY_BYTES = 64 << 10;
     private static final int BUFFER_BYTES = 16 << 10;
     /** Hop-by-hop headers, and headers that the server sets itself. */
     private static final Set<String> HOP_HEADERS = Set.of(
-            "connection", "keep-alive", "proxy-authenticate", "proxy-authorization", "te", "trailer", "transfer-encoding", "upgrade",
-            "host", "content-length", "date", "expect", "http2-settings");
+            "connection",
+            "keep-alive",
+            "proxy-authenticate",
+            "proxy-authorization",
+            "te",
+            "trailer",
+            "transfer-encoding",
+            "upgrade",
+            "host",
+            "content-length",
+            "date",
+            "expect",
+            "http2-settings");
 
     /** Paths that are not idempotent, even though clients call them with GET. */
-    private static final Set<String> NON_IDEMPOTENT_PATHS = Set.of("/vol/grow", "/vol/vacuum", "/col/delete", "/submit");
+    private static final Set<String> NON_IDEMPOTENT_PATHS =
+            Set.of("/vol/grow", "/vol/vacuum", "/col/delete", "/submit");
 
     private final LeaderWaitQueue waitQueue;
     private final LeaderResponseWaiter responseWaiter;
@@ -78,8 +91,12 @@ public final class HttpForwarder implements AutoCloseable {
      * @param outgoing the settings for connections between masters
      */
     public HttpForwarder(
-            LeaderWaitQueue waitQueue, LeaderResponseWaiter responseWaiter, PendingLeadership pendingLeadership,
-            ServerAddress self, ExecutorService threads, PeerHttpSettings outgoing) {
+            LeaderWaitQueue waitQueue,
+            LeaderResponseWaiter responseWaiter,
+            PendingLeadership pendingLeadership,
+            ServerAddress self,
+            ExecutorService threads,
+            PeerHttpSettings outgoing) {
         this.pendingLeadership = pendingLeadership;
         this.outgoing = outgoing;
         this.waitQueue = waitQueue;
@@ -127,7 +144,11 @@ public final class HttpForwarder implements AutoCloseable {
         try {
             waitQueue.atLeader(leader -> {
                 URI probeUri = URI.create(outgoing.scheme() + leader.address().http() + "/cluster/healthz");
-                return client().send(HttpRequest.newBuilder(probeUri).timeout(CONNECT_TIMEOUT).build(), BodyHandlers.discarding());
+                return client().send(
+                                HttpRequest.newBuilder(probeUri)
+                                        .timeout(CONNECT_TIMEOUT)
+                                        .build(),
+                                BodyHandlers.discarding());
             });
         } catch (InterruptedException stopping) {
             throw stopping;
@@ -146,7 +167,8 @@ public final class HttpForwarder implements AutoCloseable {
 
     private void toLeader(Exchange exchange) {
         if (exchange.request().headers().contains(FORWARDED)) {
-            exchange.respond(unavailable("this master is not the leader; try again shortly").header(NOT_LEADER, "1"));
+            exchange.respond(unavailable("this master is not the leader; try again shortly")
+                    .header(NOT_LEADER, "1"));
         } else {
             exchange.offload(this::forward);
         }
@@ -162,7 +184,9 @@ public final class HttpForwarder implements AutoCloseable {
         } catch (LeaderResponseWaiter.LeaderLostException lost) {
             return Response.error(502, String.valueOf(lost.getMessage()));
         } catch (IOException failure) {
-            return Response.error(502, "the leader did not respond: " + failure.getMessage() + "; the outcome of the request is unknown");
+            return Response.error(
+                    502,
+                    "the leader did not respond: " + failure.getMessage() + "; the outcome of the request is unknown");
         }
     }
 
@@ -180,9 +204,11 @@ public final class HttpForwarder implements AutoCloseable {
     }
 
     private Response forwardTo(LeaderTracker.Leader leader, Request request, Body body, boolean idempotent)
-            throws IOException, InterruptedException, LeaderWaitQueue.RetryableException, LeaderResponseWaiter.LeaderLostException {
+            throws IOException, InterruptedException, LeaderWaitQueue.RetryableException,
+                    LeaderResponseWaiter.LeaderLostException {
         String target = ForwardedTarget.of(request.rawPath(), request.rawQuery());
-        HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(outgoing.scheme() + leader.address().http() + target))
+        HttpRequest.Builder builder = HttpRequest.newBuilder(
+                        URI.create(outgoing.scheme() + leader.address().http() + target))
                 .timeout(SLOW_PATH_TIMEOUTS.getOrDefault(request.path(), RESPONSE_TIMEOUT))
                 .method(method(request), body.publisher());
         for (Map.Entry<String, String> header : request.headers()) {
@@ -191,18 +217,25 @@ public final class HttpForwarder implements AutoCloseable {
             if (passed) builder.header(header.getKey(), header.getValue());
         }
         String peer = request.remoteAddress().getAddress().getHostAddress();
-        builder.header(FORWARDED_FOR, request.header(FORWARDED_FOR).map(before -> before + ", " + peer).orElse(peer));
+        builder.header(
+                FORWARDED_FOR,
+                request.header(FORWARDED_FOR)
+                        .map(before -> before + ", " + peer)
+                        .orElse(peer));
         builder.header(FORWARDED, self.http());
         HttpResponse<InputStream> response = send(builder.build(), leader, idempotent, body);
         if (response.headers().firstValue(NOT_LEADER).isPresent()) {
             response.body().close();
-            if (body.isBuffered()) throw new LeaderWaitQueue.RetryableException(leader.address().http() + " is not the leader", null);
+            if (body.isBuffered())
+                throw new LeaderWaitQueue.RetryableException(leader.address().http() + " is not the leader", null);
             return unavailable("the leader changed while the request was in flight; try again shortly");
         }
         try {
             return response(response, request);
         } catch (IOException failure) {
-            if (idempotent) throw new LeaderWaitQueue.RetryableException("the response from " + leader.address().http() + " was truncated: " + failure, failure);
+            if (idempotent)
+                throw new LeaderWaitQueue.RetryableException(
+                        "the response from " + leader.address().http() + " was truncated: " + failure, failure);
             throw failure;
         }
     }
@@ -213,19 +246,25 @@ public final class HttpForwarder implements AutoCloseable {
      * for {@code /submit}, which has no effect without POST.
      */
     private static String method(Request request) {
-        boolean changes = request.isRead() && !isIdempotent(true, request.path()) && !request.path().equals("/submit");
+        boolean changes = request.isRead()
+                && !isIdempotent(true, request.path())
+                && !request.path().equals("/submit");
         return changes ? "POST" : request.method().name();
     }
 
-    private HttpResponse<InputStream> send(HttpRequest request, LeaderTracker.Leader leader, boolean idempotent, Body body)
-            throws IOException, InterruptedException, LeaderWaitQueue.RetryableException, LeaderResponseWaiter.LeaderLostException {
+    private HttpResponse<InputStream> send(
+            HttpRequest request, LeaderTracker.Leader leader, boolean idempotent, Body body)
+            throws IOException, InterruptedException, LeaderWaitQueue.RetryableException,
+                    LeaderResponseWaiter.LeaderLostException {
         try {
             return responseWaiter.await(leader, client().sendAsync(request, BodyHandlers.ofInputStream()), idempotent);
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
-            boolean notSent = body.isUnsent() && (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
+            boolean notSent = body.isUnsent()
+                    && (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
             if (notSent || (idempotent && cause instanceof IOException)) {
-                throw new LeaderWaitQueue.RetryableException(leader.address().http() + " did not respond: " + cause, cause);
+                throw new LeaderWaitQueue.RetryableException(
+                        leader.address().http() + " did not respond: " + cause, cause);
             }
             throw cause instanceof IOException known ? known : new IOException(cause);
         }
@@ -248,10 +287,13 @@ public final class HttpForwarder implements AutoCloseable {
                 return reply.body(body.readAllBytes());
             }
         }
-        return length > 0 ? reply.stream(length, sink -> copy(response, sink)) : reply.stream(sink -> copy(response, sink));
+        return length > 0
+                ? reply.stream(length, sink -> copy(response, sink))
+                : reply.stream(sink -> copy(response, sink));
     }
 
-    private static void copy(HttpResponse<InputStream> response, BodySink sink) throws IOException, InterruptedException {
+    private static void copy(HttpResponse<InputStream> response, BodySink sink)
+            throws IOException, InterruptedException {
         try (InputStream in = response.body()) {
             byte[] buffer = new byte[BUFFER_BYTES];
             int read = in.read(buffer);
@@ -284,7 +326,7 @@ public final class HttpForwarder implements AutoCloseable {
             long length = request.contentLength();
             if (length < 0 || length > SMALL_BODY_BYTES) return new Body(new byte[0], request.body(), false);
             ByteBuffer content = ByteBuffer.allocate((int) length);
-            while (content.hasRemaining() && request.body().read(content) != BodyReader.END) { }
+            while (content.hasRemaining() && request.body().read(content) != BodyReader.END) {}
             return new Body(content.array(), BodyReader.empty(), true);
         }
 

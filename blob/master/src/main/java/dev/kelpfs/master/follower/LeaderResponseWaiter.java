@@ -33,7 +33,8 @@ public final class LeaderResponseWaiter {
      * @param isAlive probes a master; may block for about a second
      * @param threads runs the probes; owned by the caller
      */
-    public LeaderResponseWaiter(LeaderTracker leaderTracker, Predicate<ServerAddress> isAlive, Executor threads, Ticker ticker) {
+    public LeaderResponseWaiter(
+            LeaderTracker leaderTracker, Predicate<ServerAddress> isAlive, Executor threads, Ticker ticker) {
         this.leaderTracker = leaderTracker;
         this.isAlive = isAlive;
         this.threads = threads;
@@ -45,7 +46,10 @@ public final class LeaderResponseWaiter {
         private static final long serialVersionUID = 1L;
 
         private LeaderLostException(Leader leader, Throwable cause) {
-            super(leader.address().http() + " is no longer the leader and did not respond; the outcome of the request is unknown", cause);
+            super(
+                    leader.address().http()
+                            + " is no longer the leader and did not respond; the outcome of the request is unknown",
+                    cause);
         }
     }
 
@@ -60,7 +64,8 @@ public final class LeaderResponseWaiter {
         AtomicBoolean probing = new AtomicBoolean();
         Runnable check = () -> {
             if (idempotent && leaderTracker.current().filter(leader::equals).isEmpty()) response.cancel(true);
-            if (!idempotent && !isLeader(leader.address()) && probing.compareAndSet(false, true)) cancelWhenDead(leader.address(), response);
+            if (!idempotent && !isLeader(leader.address()) && probing.compareAndSet(false, true))
+                cancelWhenDead(leader.address(), response);
         };
         try (LeaderTracker.Registration _ = leaderTracker.onChange(check)) {
             check.run();
@@ -69,14 +74,16 @@ public final class LeaderResponseWaiter {
             throw cancelled(leader, idempotent, leaderChanged);
         } catch (ExecutionException failed) {
             // Some futures report a cancellation as the cause of an ExecutionException.
-            if (failed.getCause() instanceof CancellationException leaderChanged) throw cancelled(leader, idempotent, leaderChanged);
+            if (failed.getCause() instanceof CancellationException leaderChanged)
+                throw cancelled(leader, idempotent, leaderChanged);
             throw failed;
         }
     }
 
     private static LeaderLostException cancelled(Leader leader, boolean idempotent, CancellationException cause)
             throws LeaderWaitQueue.RetryableException {
-        if (idempotent) throw new LeaderWaitQueue.RetryableException(leader.address().http() + " is no longer the leader", cause);
+        if (idempotent)
+            throw new LeaderWaitQueue.RetryableException(leader.address().http() + " is no longer the leader", cause);
         return new LeaderLostException(leader, cause);
     }
 

@@ -21,11 +21,13 @@ public final class LeaderTracker {
     private final Ticker ticker;
     /** Listeners in registration order. */
     private final NavigableMap<Long, Runnable> listeners = new ConcurrentSkipListMap<>();
+
     private final AtomicLong nextListenerId = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
     /** Written only while holding {@code lock}. */
     private volatile Optional<Leader> current = Optional.empty();
+
     private volatile long term;
     private volatile boolean sawLeader;
 

@@ -19,6 +19,7 @@ public final class LeaderWaitQueue {
      * slow.
      */
     private static final int MAX_IN_FLIGHT = 2000;
+
     private static final Duration WAIT_AFTER_LEADER_LOSS = Duration.ofSeconds(2);
     private static final Duration WAIT_AFTER_START = Duration.ofSeconds(9);
     /**
@@ -26,6 +27,7 @@ public final class LeaderWaitQueue {
      * usually just been elected and is about to start its term. The backoff grows with the number of queued requests.
      */
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(10);
+
     private static final Duration BACKOFF_PER_WAITER = Duration.ofNanos(100_000);
     /** Overall deadline after which no further leader is tried, regardless of how the time was spent. */
     private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(30);
@@ -86,7 +88,8 @@ public final class LeaderWaitQueue {
     /** Sends the request to the leader, failing over to the next leader until one responds or the time runs out. */
     public <A> A atLeader(Attempt<A> request) throws Exception {
         if (!inFlight.tryAcquire()) {
-            throw new NoLeaderException(MAX_IN_FLIGHT + " requests are already in flight to the leader; try again shortly");
+            throw new NoLeaderException(
+                    MAX_IN_FLIGHT + " requests are already in flight to the leader; try again shortly");
         }
         try {
             return tryUntilTimeout(request);
@@ -103,7 +106,8 @@ public final class LeaderWaitQueue {
         String reason = "no leader is known";
         while (true) {
             if (quorum.needsAdministrator()) throw new NoLeaderException(quorum.waitReason());
-            if (!left.isPositive() || ticker.since(start).compareTo(TOTAL_TIMEOUT) > 0) throw new NoLeaderException(failureMessage(reason));
+            if (!left.isPositive() || ticker.since(start).compareTo(TOTAL_TIMEOUT) > 0)
+                throw new NoLeaderException(failureMessage(reason));
             Duration wait = failed == null || left.compareTo(retryBackoff()) < 0 ? left : retryBackoff();
             long waitedFrom = ticker.nanos();
             Optional<Leader> leader = await(failed, wait);
@@ -123,10 +127,12 @@ public final class LeaderWaitQueue {
         return RETRY_BACKOFF.plusNanos(BACKOFF_PER_WAITER.toNanos() * (MAX_WAITING - waiting.availablePermits()));
     }
 
-    private Optional<Leader> await(@Nullable Leader failed, Duration timeout) throws InterruptedException, NoLeaderException {
+    private Optional<Leader> await(@Nullable Leader failed, Duration timeout)
+            throws InterruptedException, NoLeaderException {
         Optional<Leader> now = leaderTracker.current();
         if (now.isPresent() && !now.get().equals(failed)) return now;
-        if (!waiting.tryAcquire()) throw new NoLeaderException(MAX_WAITING + " requests are already waiting for a leader; try again shortly");
+        if (!waiting.tryAcquire())
+            throw new NoLeaderException(MAX_WAITING + " requests are already waiting for a leader; try again shortly");
         try {
             return leaderTracker.await(failed, timeout);
         } finally {

@@ -21,7 +21,8 @@ public final class MasterLivenessProbe {
     /** Returns whether the master responds within one second. */
     public boolean isAlive(ServerAddress master) {
         try {
-            SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+            SeaweedGrpc.newBlockingStub(channels.to(master))
+                    .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .ping(PingRequest.getDefaultInstance());
             return true;
         } catch (StatusRuntimeException failed) {

@@ -71,7 +71,12 @@ public final class RegistryLookup {
 
     /** Returns the location of a registered server. */
     private static NodeLocation location(RegisteredNode node) {
-        return new NodeLocation(node.getId(), node.getAddress(), node.getPublicUrl(), node.getGrpcPort(), node.getDataCenter(),
+        return new NodeLocation(
+                node.getId(),
+                node.getAddress(),
+                node.getPublicUrl(),
+                node.getGrpcPort(),
+                node.getDataCenter(),
                 node.getRack());
     }
 }

@@ -26,6 +26,7 @@ import java.util.function.Function;
 public final class FollowerVolumeMap implements AutoCloseable {
     /** The client type reported to the masters, which do not count it as a cluster member. */
     private static final String KIND = "master.follower";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_REQUESTS = 1000;
@@ -45,30 +46,37 @@ public final class FollowerVolumeMap implements AutoCloseable {
      * @param masters one is sufficient, but listing all is recommended
      * @param channels owned by the caller, and closed after this object
      */
-    public static FollowerVolumeMap follow(List<ServerAddress> masters, ServerAddress self, RpcChannels channels, Ticker ticker) {
+    public static FollowerVolumeMap follow(
+            List<ServerAddress> masters, ServerAddress self, RpcChannels channels, Ticker ticker) {
         ClientOptions defaults = ClientOptions.of(masters);
-        ClientOptions options =
-                new ClientOptions(masters, TIMEOUT, REQUEST_TIMEOUT, defaults.chunks(), defaults.behavior(), ticker, defaults.tls());
-        return new FollowerVolumeMap(List.copyOf(masters), ClusterVolumeMap.follow(options, KIND, self.http(), channels));
+        ClientOptions options = new ClientOptions(
+                masters, TIMEOUT, REQUEST_TIMEOUT, defaults.chunks(), defaults.behavior(), ticker, defaults.tls());
+        return new FollowerVolumeMap(
+                List.copyOf(masters), ClusterVolumeMap.follow(options, KIND, self.http(), channels));
     }
 
     /** Looks up a volume in the local map without blocking. */
     public Found find(VolumeId volume) {
         List<Location> servers = map.known(volume);
-        return servers.isEmpty() ? new Found.Unknown("this master.follower does not know volume " + volume) : found(servers);
+        return servers.isEmpty()
+                ? new Found.Unknown("this master.follower does not know volume " + volume)
+                : found(servers);
     }
 
     /** Queries the masters for volumes that are missing from the local map. Blocks for at most a few seconds. */
     public Function<VolumeId, Found> lookUp(Set<VolumeId> volumes) {
         if (!requests.tryAcquire()) {
-            Found busy = new Found.Unknown(MAX_REQUESTS + " lookups are already in flight to the masters; try again shortly");
+            Found busy = new Found.Unknown(
+                    MAX_REQUESTS + " lookups are already in flight to the masters; try again shortly");
             return volume -> busy;
         }
         try {
             ClusterVolumeMap.LookupResult result = map.lookUp(volumes);
             return volume -> found(result, volume);
         } catch (KelpException noMaster) {
-            Found unknown = new Found.Unknown("this master.follower does not know the volume, and the master lookup failed: " + noMaster.getMessage() + "; try again shortly");
+            Found unknown =
+                    new Found.Unknown("this master.follower does not know the volume, and the master lookup failed: "
+                            + noMaster.getMessage() + "; try again shortly");
             return volume -> unknown;
         } finally {
             requests.release();
@@ -84,7 +92,8 @@ public final class FollowerVolumeMap implements AutoCloseable {
 
     private static Found found(List<Location> servers) {
         List<NodeLocation> locations = servers.stream()
-                .map(server -> new NodeLocation(server.url(), server.url(), server.publicUrl(), server.grpcPort(), server.dataCenter(), ""))
+                .map(server -> new NodeLocation(
+                        server.url(), server.url(), server.publicUrl(), server.grpcPort(), server.dataCenter(), ""))
                 .toList();
         return new Found.Available(new LocatedVolume(CollectionName.DEFAULT, locations));
     }

@@ -36,6 +36,7 @@ public final class Growth {
     private final Condition finished;
     /** Written only while holding {@code lock}. */
     private volatile Result result = new Result.Running();
+
     private volatile boolean cancelled;
     private volatile boolean waitingForServers;
 

@@ -1,10 +1,10 @@
 package dev.kelpfs.master.growth;
 
 import dev.kelpfs.core.ReplicaPlacement;
-import dev.kelpfs.master.placement.PlacementResult;
-import dev.kelpfs.master.placement.PlacementRule;
 import dev.kelpfs.master.placement.CandidateNode;
 import dev.kelpfs.master.placement.PlacementConstraints;
+import dev.kelpfs.master.placement.PlacementResult;
+import dev.kelpfs.master.placement.PlacementRule;
 import dev.kelpfs.master.topology.LayoutCapacity;
 import dev.kelpfs.master.topology.LayoutCapacity.Area;
 import java.util.ArrayList;
@@ -37,28 +37,35 @@ final class GrowthPlan {
      * @param candidates the servers with disks of the layout's type
      * @param random only used to check that a placement exists, so it does not affect the plan
      */
-    static List<Step> steps(LayoutCapacity layout, List<CandidateNode> candidates, GrowthSettings settings, RandomGenerator random) {
+    static List<Step> steps(
+            LayoutCapacity layout, List<CandidateNode> candidates, GrowthSettings settings, RandomGenerator random) {
         List<Step> steps = new ArrayList<>();
         ReplicaPlacement replication = layout.key().replication();
         int missing = missing(layout, settings.threshold());
         if (missing > 0 && free(candidates) >= (long) missing * replication.replicaCount()) {
-            steps.add(new Step(new PlacementConstraints(replication, layout.key().diskType(), "", "", ""), missing));
+            steps.add(
+                    new Step(new PlacementConstraints(replication, layout.key().diskType(), "", "", ""), missing));
         }
         boolean byCenter = replication.otherRacks() > 0;
-        Set<Area> areas = candidates.stream().map(candidate -> area(candidate, byCenter))
+        Set<Area> areas = candidates.stream()
+                .map(candidate -> area(candidate, byCenter))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         Set<Area> areasWithRoom = layout.areasWithSpace().stream()
-                .map(area -> byCenter ? new Area(area.dataCenter(), "") : area).collect(Collectors.toSet());
-        int each = layout.requested() > 0 ? Math.ceilDiv(layout.requested(), Math.max(1, areas.size()))
+                .map(area -> byCenter ? new Area(area.dataCenter(), "") : area)
+                .collect(Collectors.toSet());
+        int each = layout.requested() > 0
+                ? Math.ceilDiv(layout.requested(), Math.max(1, areas.size()))
                 : Math.min(TOP_UP_VOLUMES, settings.volumesFor(replication.replicaCount()));
         for (Area area : areas) {
-            PlacementConstraints constraints = new PlacementConstraints(replication, layout.key().diskType(), area.dataCenter(),
-                    area.rack(), "");
+            PlacementConstraints constraints =
+                    new PlacementConstraints(replication, layout.key().diskType(), area.dataCenter(), area.rack(), "");
             boolean possible = !areasWithRoom.contains(area)
                     && PlacementRule.choose(candidates, constraints, random) instanceof PlacementResult.Chosen;
             if (possible) steps.add(new Step(constraints, each));
         }
-        return steps.isEmpty() ? stepsForCriticalServers(layout, candidates, random) : withinHeadroom(steps, candidates);
+        return steps.isEmpty()
+                ? stepsForCriticalServers(layout, candidates, random)
+                : withinHeadroom(steps, candidates);
     }
 
     /**
@@ -67,12 +74,18 @@ final class GrowthPlan {
     private static List<Step> withinHeadroom(List<Step> steps, List<CandidateNode> candidates) {
         long free = free(candidates);
         return steps.stream()
-                .filter(step -> (long) HEADROOM_FACTOR * step.volumes() * step.constraints().replication().replicaCount() <= free)
+                .filter(step -> (long) HEADROOM_FACTOR
+                                * step.volumes()
+                                * step.constraints().replication().replicaCount()
+                        <= free)
                 .toList();
     }
 
     private static long free(List<CandidateNode> candidates) {
-        return candidates.stream().mapToLong(CandidateNode::availableSlots).filter(slots -> slots > 0).sum();
+        return candidates.stream()
+                .mapToLong(CandidateNode::availableSlots)
+                .filter(slots -> slots > 0)
+                .sum();
     }
 
     /**
@@ -80,19 +93,28 @@ final class GrowthPlan {
      * Single-volume layouts are skipped, because thousands of small collections would otherwise use twice as many
      * slots.
      */
-    static List<Step> stepsForCriticalServers(LayoutCapacity layout, List<CandidateNode> candidates, RandomGenerator random) {
+    static List<Step> stepsForCriticalServers(
+            LayoutCapacity layout, List<CandidateNode> candidates, RandomGenerator random) {
         if (layout.writable() < 2) return List.of();
-        return withinHeadroom(layout.criticalServers().stream().sorted()
-                .map(server -> PlacementConstraints.without(server, layout.key().replication(), layout.key().diskType()))
-                .filter(constraints -> PlacementRule.choose(candidates, constraints, random) instanceof PlacementResult.Chosen)
-                .map(constraints -> new Step(constraints, 1)).toList(), candidates);
+        return withinHeadroom(
+                layout.criticalServers().stream()
+                        .sorted()
+                        .map(server -> PlacementConstraints.without(
+                                server, layout.key().replication(), layout.key().diskType()))
+                        .filter(constraints ->
+                                PlacementRule.choose(candidates, constraints, random) instanceof PlacementResult.Chosen)
+                        .map(constraints -> new Step(constraints, 1))
+                        .toList(),
+                candidates);
     }
 
     /** Returns how many writable volumes the layout lacks, or soon will, relative to the requested number. */
     private static int missing(LayoutCapacity layout, double threshold) {
         int requested = layout.requested();
         if (requested > layout.writable()) return requested - layout.writable();
-        boolean soonTooFew = requested > 0 && layout.writable() < 2 * requested && layout.crowded() + TOP_UP_VOLUMES > threshold * layout.writable();
+        boolean soonTooFew = requested > 0
+                && layout.writable() < 2 * requested
+                && layout.crowded() + TOP_UP_VOLUMES > threshold * layout.writable();
         return soonTooFew ? TOP_UP_VOLUMES : 0;
     }
 

@@ -13,15 +13,22 @@ import dev.kelpfs.master.topology.LayoutKey;
  * @param evenIfWritable whether to create the volumes even if writable ones have free space
  */
 public record GrowthRequest(
-        LayoutKey key, PlacementConstraints constraints, int volumes, long preallocateBytes, int memoryMapMaxSizeMib,
+        LayoutKey key,
+        PlacementConstraints constraints,
+        int volumes,
+        long preallocateBytes,
+        int memoryMapMaxSizeMib,
         boolean evenIfWritable) {
     public GrowthRequest {
         if (!constraints.replication().equals(key.replication())) {
-            throw new IllegalArgumentException("the constraints and the layout differ in replication: " + constraints.replication() + " and " + key.replication());
+            throw new IllegalArgumentException("the constraints and the layout differ in replication: "
+                    + constraints.replication() + " and " + key.replication());
         }
         if (volumes < 0 || volumes > GrowthSettings.MAX_VOLUMES) {
-            throw new IllegalArgumentException("volume count must be between 0 and " + GrowthSettings.MAX_VOLUMES + ", got " + volumes);
+            throw new IllegalArgumentException(
+                    "volume count must be between 0 and " + GrowthSettings.MAX_VOLUMES + ", got " + volumes);
         }
-        if (preallocateBytes < 0) throw new IllegalArgumentException("preallocate must not be negative, got " + preallocateBytes);
+        if (preallocateBytes < 0)
+            throw new IllegalArgumentException("preallocate must not be negative, got " + preallocateBytes);
     }
 }

@@ -12,7 +12,13 @@ package dev.kelpfs.master.growth;
  * @param replicationIsMinimum whether an over-replicated volume stays writable
  */
 public record GrowthSettings(
-        int copy1, int copy2, int copy3, int copyOther, double threshold, boolean disabled, boolean replicationIsMinimum) {
+        int copy1,
+        int copy2,
+        int copy3,
+        int copyOther,
+        double threshold,
+        boolean disabled,
+        boolean replicationIsMinimum) {
     public static final GrowthSettings DEFAULT = new GrowthSettings(7, 6, 3, 1, 0.9, false, false);
 
     /** Maximum number of volumes per growth; larger values are assumed to be a mistake. */
@@ -24,7 +30,8 @@ public record GrowthSettings(
         check(copy3, "copy_3");
         check(copyOther, "copy_other");
         if (!(threshold > 0 && threshold <= 1)) {
-            throw new IllegalArgumentException("master.volume_growth.threshold must be greater than 0 and at most 1, got " + threshold);
+            throw new IllegalArgumentException(
+                    "master.volume_growth.threshold must be greater than 0 and at most 1, got " + threshold);
         }
     }
 
@@ -40,7 +47,8 @@ public record GrowthSettings(
 
     private static void check(int count, String key) {
         if (count < 1 || count > MAX_VOLUMES) {
-            throw new IllegalArgumentException("master.volume_growth." + key + " must be between 1 and " + MAX_VOLUMES + ", got " + count);
+            throw new IllegalArgumentException(
+                    "master.volume_growth." + key + " must be between 1 and " + MAX_VOLUMES + ", got " + count);
         }
     }
 }

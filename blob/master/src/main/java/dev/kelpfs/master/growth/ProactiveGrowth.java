@@ -31,6 +31,7 @@ public final class ProactiveGrowth implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProactiveGrowth.class);
     /** Delay before the first check, which gives servers time to connect. */
     private static final Duration INITIAL_DELAY = Duration.ofSeconds(15);
+
     private static final int INTERVAL_SECONDS = 5 * 60;
     /** Maximum jitter, so that masters that were started together do not check at the same time. */
     private static final int JITTER_SECONDS = 30;
@@ -46,6 +47,7 @@ public final class ProactiveGrowth implements AutoCloseable {
      * for client requests.
      */
     private static final int MAX_LAYOUTS = 16;
+
     private static final int GROWTH_SECONDS = 60;
 
     private final GrowthSettings settings;
@@ -67,6 +69,7 @@ public final class ProactiveGrowth implements AutoCloseable {
     private long checkNanos;
     /** True if the last full check found volumes that were still being created. */
     private volatile boolean fullCheckUnfinished;
+
     private final Thread worker = Thread.ofVirtual().name("kelp-master-growth").unstarted(this::work);
 
     /**
@@ -79,8 +82,15 @@ public final class ProactiveGrowth implements AutoCloseable {
      * @param interval supplies the delay before each check, including the first
      */
     public ProactiveGrowth(
-            GrowthSettings settings, LiveTopology topology, VolumeGrower grower, BooleanSupplier isLeader, long preallocateBytes,
-            RandomGenerator random, Ticker ticker, ExecutorService threads, Supplier<? extends Set<String>> absentCollections,
+            GrowthSettings settings,
+            LiveTopology topology,
+            VolumeGrower grower,
+            BooleanSupplier isLeader,
+            long preallocateBytes,
+            RandomGenerator random,
+            Ticker ticker,
+            ExecutorService threads,
+            Supplier<? extends Set<String>> absentCollections,
             Supplier<Duration> interval) {
         this.settings = settings;
         this.topology = topology;
@@ -106,7 +116,8 @@ public final class ProactiveGrowth implements AutoCloseable {
 
             @Override
             public Duration get() {
-                Duration next = first ? INITIAL_DELAY : Duration.ofSeconds(INTERVAL_SECONDS + random.nextInt(JITTER_SECONDS));
+                Duration next =
+                        first ? INITIAL_DELAY : Duration.ofSeconds(INTERVAL_SECONDS + random.nextInt(JITTER_SECONDS));
                 first = false;
                 return next;
             }
@@ -166,7 +177,8 @@ public final class ProactiveGrowth implements AutoCloseable {
                 boolean early = awaitCheck(due) && !fullCheckUnfinished;
                 fullCheckUnfinished = false;
                 if (!early) due = ticker.nanos() + interval.get().toNanos();
-                for (Duration wait = grower.untilReady(); !wait.isZero(); wait = grower.untilReady()) ticker.sleep(wait);
+                for (Duration wait = grower.untilReady(); !wait.isZero(); wait = grower.untilReady())
+                    ticker.sleep(wait);
                 if (!isLeader.getAsBoolean() || settings.disabled()) continue;
                 try {
                     check(early);
@@ -191,7 +203,8 @@ public final class ProactiveGrowth implements AutoCloseable {
         long startNanos = ticker.nanos();
         Set<String> incomplete = early ? absentCollections.get() : Set.of();
         List<LayoutCapacity> layouts = topology.layoutCapacities().stream()
-                .filter(layout -> !incomplete.contains(layout.key().collection().text())).toList();
+                .filter(layout -> !incomplete.contains(layout.key().collection().text()))
+                .toList();
         checkNanos = ticker.nanos() - startNanos;
         for (LayoutCapacity layout : layouts) {
             permits.acquire();
@@ -225,7 +238,8 @@ public final class ProactiveGrowth implements AutoCloseable {
      */
     private void grow(LayoutCapacity layout, boolean early) throws InterruptedException {
         for (GrowthPlan.Step planned : plan(layout, early)) {
-            Optional<LayoutCapacity> now = grower.isGrowing(layout.key()) ? Optional.empty() : topology.settledCapacity(layout.key());
+            Optional<LayoutCapacity> now =
+                    grower.isGrowing(layout.key()) ? Optional.empty() : topology.settledCapacity(layout.key());
             if (now.isEmpty()) {
                 if (!early) fullCheckUnfinished = true;
                 checkSoon();
@@ -233,16 +247,19 @@ public final class ProactiveGrowth implements AutoCloseable {
             }
             // A client or an earlier step may have created these volumes in the meantime.
             Optional<GrowthPlan.Step> step = plan(now.get(), early).stream()
-                    .filter(other -> other.constraints().equals(planned.constraints())).findFirst();
+                    .filter(other -> other.constraints().equals(planned.constraints()))
+                    .findFirst();
             if (step.isEmpty()) continue;
-            grower.growProactively(new GrowthRequest(layout.key(), step.get().constraints(), step.get().volumes(), preallocateBytes, 0,
-                    true)).await(GROWTH_SECONDS);
+            grower.growProactively(new GrowthRequest(
+                            layout.key(), step.get().constraints(), step.get().volumes(), preallocateBytes, 0, true))
+                    .await(GROWTH_SECONDS);
         }
     }
 
     private List<GrowthPlan.Step> plan(LayoutCapacity layout, boolean early) {
         List<CandidateNode> candidates = topology.candidates(layout.key().diskType());
-        return early ? GrowthPlan.stepsForCriticalServers(layout, candidates, random)
+        return early
+                ? GrowthPlan.stepsForCriticalServers(layout, candidates, random)
                 : GrowthPlan.steps(layout, candidates, settings, random);
     }
 

@@ -34,7 +34,11 @@ final class ReachableServers {
      *
      * @param random must be thread-safe
      */
-    ReachableServers(LiveTopology topology, ReplicatedVolumeCreation volumeCreation, RandomGenerator random, ExecutorService threads) {
+    ReachableServers(
+            LiveTopology topology,
+            ReplicatedVolumeCreation volumeCreation,
+            RandomGenerator random,
+            ExecutorService threads) {
         this.topology = topology;
         this.volumeCreation = volumeCreation;
         this.backoff = volumeCreation.backoff();
@@ -70,10 +74,12 @@ final class ReachableServers {
             if (unresponsive.isEmpty()) return new Placement(placements, last);
             avoided.putAll(unresponsive);
             List<List<CandidateNode>> bad = placements.stream()
-                    .filter(servers -> servers.stream().anyMatch(server -> unresponsive.containsKey(server.nodeId()))).toList();
+                    .filter(servers -> servers.stream().anyMatch(server -> unresponsive.containsKey(server.nodeId())))
+                    .toList();
             bad.forEach(servers -> topology.release(request.key().diskType(), servers));
             placements.removeAll(bad);
-            if (choices == MAX_PLACEMENT_RETRIES) return new Placement(placements, PlacementResult.Unavailable.ofServers(avoided.values()));
+            if (choices == MAX_PLACEMENT_RETRIES)
+                return new Placement(placements, PlacementResult.Unavailable.ofServers(avoided.values()));
         }
     }
 
@@ -83,10 +89,17 @@ final class ReachableServers {
      * @param volumes the target number, at least 1
      * @return the last result, which is a failure if there are too few placements
      */
-    private PlacementResult choose(GrowthRequest request, int volumes, Map<String, String> avoided, List<List<CandidateNode>> placements) {
+    private PlacementResult choose(
+            GrowthRequest request, int volumes, Map<String, String> avoided, List<List<CandidateNode>> placements) {
         while (true) {
-            PlacementResult choice = topology.reserve(request.key().diskType(), candidates -> PlacementRule.choose(
-                    candidates.stream().map(candidate -> withFailure(candidate, avoided)).toList(), request.constraints(), random));
+            PlacementResult choice = topology.reserve(
+                    request.key().diskType(),
+                    candidates -> PlacementRule.choose(
+                            candidates.stream()
+                                    .map(candidate -> withFailure(candidate, avoided))
+                                    .toList(),
+                            request.constraints(),
+                            random));
             if (!(choice instanceof PlacementResult.Chosen(var servers))) return choice;
             placements.add(servers);
             if (placements.size() >= volumes) return choice;
@@ -98,11 +111,17 @@ final class ReachableServers {
      */
     private CandidateNode withFailure(CandidateNode candidate, Map<String, String> avoided) {
         if (candidate.availableSlots() <= 0) return candidate;
-        Optional<String> failure = Optional.ofNullable(avoided.get(candidate.nodeId())).or(() -> backoff.reason(candidate.nodeId()));
+        Optional<String> failure =
+                Optional.ofNullable(avoided.get(candidate.nodeId())).or(() -> backoff.reason(candidate.nodeId()));
         if (failure.isEmpty()) return candidate;
         // Record it, because the backoff may expire before this request ends.
         avoided.put(candidate.nodeId(), failure.get());
-        return new CandidateNode(candidate.nodeId(), candidate.dataCenter(), candidate.rack(), candidate.host(), candidate.freeSlots(),
+        return new CandidateNode(
+                candidate.nodeId(),
+                candidate.dataCenter(),
+                candidate.rack(),
+                candidate.host(),
+                candidate.freeSlots(),
                 new UnavailabilityReason.Unresponsive(failure.get()));
     }
 

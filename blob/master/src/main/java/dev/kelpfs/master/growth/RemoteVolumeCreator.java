@@ -1,8 +1,8 @@
 package dev.kelpfs.master.growth;
 
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import dev.kelpfs.master.topology.NodeLocation;
+import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import dev.kelpfs.wire.volume.AllocateVolumeRequest;
 import dev.kelpfs.wire.volume.PingRequest;
 import dev.kelpfs.wire.volume.VolumeDeleteRequest;
@@ -15,6 +15,7 @@ import java.time.Duration;
 public final class RemoteVolumeCreator implements VolumeCreator {
     /** Creating an empty volume takes milliseconds; preallocating a large one takes longer. */
     private static final Duration DEADLINE = Duration.ofSeconds(10);
+
     private static final Duration PING_DEADLINE = Duration.ofSeconds(1);
     private static final Duration PREALLOCATING_DEADLINE = Duration.ofSeconds(60);
 
@@ -27,7 +28,10 @@ public final class RemoteVolumeCreator implements VolumeCreator {
     @Override
     public void create(NodeLocation server, AllocateVolumeRequest request) throws IOException {
         Duration deadline = request.getPreallocate() > 0 ? PREALLOCATING_DEADLINE : DEADLINE;
-        servers.call(server, deadline, "failed to create volume " + Integer.toUnsignedString(request.getVolumeId()),
+        servers.call(
+                server,
+                deadline,
+                "failed to create volume " + Integer.toUnsignedString(request.getVolumeId()),
                 stub -> stub.allocateVolume(request));
     }
 
@@ -44,7 +48,8 @@ public final class RemoteVolumeCreator implements VolumeCreator {
 
     private void ping(NodeLocation server) throws IOException {
         try {
-            servers.call(server, PING_DEADLINE, "is not responding", stub -> stub.ping(PingRequest.getDefaultInstance()));
+            servers.call(
+                    server, PING_DEADLINE, "is not responding", stub -> stub.ping(PingRequest.getDefaultInstance()));
         } catch (IOException failed) {
             // A server that does not support ping has still responded.
             boolean responded = failed.getCause() instanceof StatusRuntimeException rpcFailure
@@ -55,7 +60,10 @@ public final class RemoteVolumeCreator implements VolumeCreator {
 
     @Override
     public void remove(NodeLocation server, VolumeId volume) throws IOException {
-        VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder().setVolumeId(volume.bits()).setOnlyEmpty(true).build();
+        VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder()
+                .setVolumeId(volume.bits())
+                .setOnlyEmpty(true)
+                .build();
         servers.call(server, DEADLINE, "failed to delete volume " + volume, stub -> stub.volumeDelete(request));
     }
 }

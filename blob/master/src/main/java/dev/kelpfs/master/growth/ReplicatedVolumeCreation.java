@@ -42,7 +42,8 @@ public final class ReplicatedVolumeCreation {
      * @param onSuccess called for every volume created
      * @param onFailure called for every volume that could not be created
      */
-    public ReplicatedVolumeCreation(LiveTopology topology, VolumeCreator creator, Ticker ticker, Runnable onSuccess, Runnable onFailure) {
+    public ReplicatedVolumeCreation(
+            LiveTopology topology, VolumeCreator creator, Ticker ticker, Runnable onSuccess, Runnable onFailure) {
         this.topology = topology;
         this.creator = creator;
         this.ticker = ticker;
@@ -64,7 +65,8 @@ public final class ReplicatedVolumeCreation {
         List<NodeLocation> created = new ArrayList<>();
         for (String nodeId : nodeIds) {
             Optional<NodeLocation> location = topology.location(nodeId);
-            String failure = location.isEmpty() ? nodeId + " disconnected before volume " + id + " was created on it"
+            String failure = location.isEmpty()
+                    ? nodeId + " disconnected before volume " + id + " was created on it"
                     : createOn(location.get(), id, request);
             if (!failure.isEmpty()) {
                 created.forEach(server -> removeReplica(server, id));
@@ -115,16 +117,18 @@ public final class ReplicatedVolumeCreation {
         LayoutKey key = request.key();
         long startNanos = ticker.nanos();
         try {
-            creator.create(server, AllocateVolumeRequest.newBuilder()
-                    .setVolumeId(id.bits())
-                    .setCollection(key.collection().text())
-                    .setReplication(key.replication().toString())
-                    .setTtl(key.ttl().toString())
-                    .setDiskType(key.diskType().tag())
-                    .setPreallocate(request.preallocateBytes())
-                    .setMemoryMapMaxSizeMb(request.memoryMapMaxSizeMib())
-                    .setVersion(RECORD_VERSION)
-                    .build());
+            creator.create(
+                    server,
+                    AllocateVolumeRequest.newBuilder()
+                            .setVolumeId(id.bits())
+                            .setCollection(key.collection().text())
+                            .setReplication(key.replication().toString())
+                            .setTtl(key.ttl().toString())
+                            .setDiskType(key.diskType().tag())
+                            .setPreallocate(request.preallocateBytes())
+                            .setMemoryMapMaxSizeMb(request.memoryMapMaxSizeMib())
+                            .setVersion(RECORD_VERSION)
+                            .build());
         } catch (IOException failed) {
             String reason = String.valueOf(failed.getMessage());
             backoff.failed(server.nodeId(), startNanos, reason);
@@ -138,7 +142,11 @@ public final class ReplicatedVolumeCreation {
         try {
             creator.remove(server, id);
         } catch (IOException failed) {
-            LOG.warn("Failed to delete incomplete volume {} on {}; it is empty and unused: {}", id, server.nodeId(), failed.getMessage());
+            LOG.warn(
+                    "Failed to delete incomplete volume {} on {}; it is empty and unused: {}",
+                    id,
+                    server.nodeId(),
+                    failed.getMessage());
         }
     }
 

@@ -21,6 +21,7 @@ final class ServerBackoff {
     private record Failure(long sinceNanos, Duration backoff, String reason) {}
 
     private final Ticker ticker;
+
     @GuardedBy("this")
     private final Map<String, Failure> failures = new HashMap<>();
 
@@ -48,7 +49,8 @@ final class ServerBackoff {
     /** Returns the reason for the server's last failure while it is excluded, and empty otherwise. */
     synchronized Optional<String> reason(String nodeId) {
         Failure failure = failures.get(nodeId);
-        if (failure == null || ticker.since(failure.sinceNanos).compareTo(failure.backoff) >= 0) return Optional.empty();
+        if (failure == null || ticker.since(failure.sinceNanos).compareTo(failure.backoff) >= 0)
+            return Optional.empty();
         return Optional.of(failure.reason);
     }
 

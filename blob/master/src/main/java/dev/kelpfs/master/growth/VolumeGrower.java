@@ -37,6 +37,7 @@ public final class VolumeGrower {
     private static final int MAX_CONCURRENT_CREATIONS = 64;
     /** Maximum number of rounds when retrying on other servers after failures. */
     private static final int MAX_ROUNDS = 4;
+
     private static final String COLLECTION_DELETED = "its collection was deleted in the meantime";
     private static final Duration RETRY_BACKOFF = Duration.ofSeconds(10);
     private static final int MAX_FAILURES = 10_000;
@@ -72,8 +73,14 @@ public final class VolumeGrower {
      * @param threads must tolerate many blocked tasks
      */
     public VolumeGrower(
-            GrowthSettings settings, LiveTopology topology, VolumeIds ids, ReplicatedVolumeCreation volumeCreation,
-            Supplier<GrowthReadiness.Facts> facts, Ticker ticker, RandomGenerator random, ExecutorService threads) {
+            GrowthSettings settings,
+            LiveTopology topology,
+            VolumeIds ids,
+            ReplicatedVolumeCreation volumeCreation,
+            Supplier<GrowthReadiness.Facts> facts,
+            Ticker ticker,
+            RandomGenerator random,
+            ExecutorService threads) {
         this.settings = settings;
         this.topology = topology;
         this.ids = ids;
@@ -113,7 +120,8 @@ public final class VolumeGrower {
         synchronized (running) {
             return running.stream()
                     .filter(growth -> growth.request().key().equals(request.key()) && !growth.isWaitingForServers())
-                    .max(Comparator.comparing(growth -> growth.request().constraints().equals(request.constraints())));
+                    .max(Comparator.comparing(
+                            growth -> growth.request().constraints().equals(request.constraints())));
         }
     }
 
@@ -121,10 +129,14 @@ public final class VolumeGrower {
     public Growth grow(GrowthRequest request) {
         Growth growth = new Growth(request, ticker);
         synchronized (running) {
-            Optional<Growth> same = running.stream().filter(other -> other.request().equals(request)).findAny();
+            Optional<Growth> same = running.stream()
+                    .filter(other -> other.request().equals(request))
+                    .findAny();
             if (same.isPresent() && !request.evenIfWritable()) return same.get();
             if (running.size() >= MAX_GROWTHS) {
-                return Growth.finished(request, new Growth.Result.Failed(MAX_GROWTHS + " layouts are already growing; try again shortly"),
+                return Growth.finished(
+                        request,
+                        new Growth.Result.Failed(MAX_GROWTHS + " layouts are already growing; try again shortly"),
                         ticker);
             }
             running.add(growth);
@@ -140,8 +152,11 @@ public final class VolumeGrower {
     /** Starts a growth that no client is waiting for, unless the layout is gone or its collection is being deleted. */
     Growth growProactively(GrowthRequest request) {
         synchronized (running) {
-            boolean isNeeded = topology.hasVolumes(request.key()) && !beingDeleted.contains(request.key().collection().text());
-            return isNeeded ? grow(request) : Growth.finished(request, new Growth.Result.Failed(COLLECTION_DELETED), ticker);
+            boolean isNeeded = topology.hasVolumes(request.key())
+                    && !beingDeleted.contains(request.key().collection().text());
+            return isNeeded
+                    ? grow(request)
+                    : Growth.finished(request, new Growth.Result.Failed(COLLECTION_DELETED), ticker);
         }
     }
 
@@ -156,7 +171,9 @@ public final class VolumeGrower {
         List<Growth> cancelled;
         synchronized (running) {
             beingDeleted.add(collection);
-            cancelled = running.stream().filter(growth -> growth.request().key().collection().text().equals(collection)).toList();
+            cancelled = running.stream()
+                    .filter(growth -> growth.request().key().collection().text().equals(collection))
+                    .toList();
         }
         cancelled.forEach(Growth::cancel);
         topology.changeSignal().advance();
@@ -189,12 +206,14 @@ public final class VolumeGrower {
      */
     public void growIfSmall(GrowthRequest request) {
         LayoutKey key = request.key();
-        int missing = settings.volumesFor(key.replication().replicaCount()) - topology.writable(key).size();
+        int missing = settings.volumesFor(key.replication().replicaCount())
+                - topology.writable(key).size();
         if (missing <= 0 || settings.disabled() || !beginsWithOne(key) || failedRecently(key)) return;
         synchronized (running) {
             if (isGrowing(key) || beingDeleted.contains(key.collection().text())) return;
             int volumes = (int) Math.min(missing, freeSlotShare(key));
-            if (volumes > 0) grow(new GrowthRequest(key, request.constraints(), volumes, request.preallocateBytes(), 0, true));
+            if (volumes > 0)
+                grow(new GrowthRequest(key, request.constraints(), volumes, request.preallocateBytes(), 0, true));
             else recordResult(key, new Growth.Result.NoSlots("too few free slots"));
         }
     }
@@ -253,13 +272,22 @@ public final class VolumeGrower {
         topology.changeSignal().advance();
         switch (result) {
             case Growth.Result.Grown(int volumes, int replicas, String shortfall) -> {
-                if (volumes > 0) LOG.info("Created {} volumes ({} replicas in total) for {}{}", volumes, replicas,
-                        request.key().describe(), shortfall.isEmpty() ? "" : "; could not create more: " + shortfall);
+                if (volumes > 0)
+                    LOG.info(
+                            "Created {} volumes ({} replicas in total) for {}{}",
+                            volumes,
+                            replicas,
+                            request.key().describe(),
+                            shortfall.isEmpty() ? "" : "; could not create more: " + shortfall);
             }
-            case Growth.Result.Failed(var reason) -> LOG.warn("Created no volumes for {}: {}", request.key().describe(), reason);
-            case Growth.Result.Impossible(var reason) -> LOG.info("Created no volumes for {}: {}", request.key().describe(), reason);
-            case Growth.Result.NoSlots(var reason) -> LOG.info("Created no volumes for {}: {}", request.key().describe(), reason);
-            case Growth.Result.Running() -> throw new IllegalArgumentException("a finished growth cannot have the result Running");
+            case Growth.Result.Failed(var reason) ->
+                LOG.warn("Created no volumes for {}: {}", request.key().describe(), reason);
+            case Growth.Result.Impossible(var reason) ->
+                LOG.info("Created no volumes for {}: {}", request.key().describe(), reason);
+            case Growth.Result.NoSlots(var reason) ->
+                LOG.info("Created no volumes for {}: {}", request.key().describe(), reason);
+            case Growth.Result.Running() ->
+                throw new IllegalArgumentException("a finished growth cannot have the result Running");
         }
     }
 
@@ -274,24 +302,32 @@ public final class VolumeGrower {
 
     private Growth.Result create(Growth growth) throws NotCommittedException, InterruptedException {
         GrowthRequest request = growth.request();
-        if (request.volumes() == 0 && beginsWithOne(request.key()) && !topology.hasVolumes(request.key())) return create(growth, 1);
-        int maxVolumes = request.volumes() > 0 ? request.volumes() : settings.volumesFor(request.key().replication().replicaCount());
+        if (request.volumes() == 0 && beginsWithOne(request.key()) && !topology.hasVolumes(request.key()))
+            return create(growth, 1);
+        int maxVolumes = request.volumes() > 0
+                ? request.volumes()
+                : settings.volumesFor(request.key().replication().replicaCount());
         // Servers that are started together connect one after another, and the first must not get all the volumes.
-        boolean inTwoSteps = maxVolumes > 1 && !request.evenIfWritable() && expectedServers.hasRecentConnections() && mayWaitForServers();
+        boolean inTwoSteps = maxVolumes > 1
+                && !request.evenIfWritable()
+                && expectedServers.hasRecentConnections()
+                && mayWaitForServers();
         if (!inTwoSteps) return create(growth, count(request));
         Growth.Result first = create(growth, 1);
         if (!(first instanceof Growth.Result.Grown(int volumes, int replicas, var _))) return first;
         growth.setWaitingForServers(true);
         topology.changeSignal().advance();
         try {
-            expectedServers.await(() -> growth.isCancelled() || (!topology.isWaitingForRegistry(request.key()) && !hasSpace(request)));
+            expectedServers.await(() ->
+                    growth.isCancelled() || (!topology.isWaitingForRegistry(request.key()) && !hasSpace(request)));
         } finally {
             growth.setWaitingForServers(false);
         }
         int rest = count(request) - 1;
         if (rest == 0) return first;
         return create(growth, rest) instanceof Growth.Result.Grown(int more, int moreReplicas, var shortfall)
-                ? new Growth.Result.Grown(volumes + more, replicas + moreReplicas, shortfall) : first;
+                ? new Growth.Result.Grown(volumes + more, replicas + moreReplicas, shortfall)
+                : first;
     }
 
     /**
@@ -301,11 +337,15 @@ public final class VolumeGrower {
     private int count(GrowthRequest request) {
         if (request.volumes() > 0) return request.volumes();
         LayoutKey key = request.key();
-        return Math.clamp(freeSlotShare(key), 1, settings.volumesFor(key.replication().replicaCount()));
+        return Math.clamp(
+                freeSlotShare(key), 1, settings.volumesFor(key.replication().replicaCount()));
     }
 
     private long freeSlotShare(LayoutKey key) {
-        long free = topology.candidates(key.diskType()).stream().mapToLong(CandidateNode::availableSlots).filter(slots -> slots > 0).sum();
+        long free = topology.candidates(key.diskType()).stream()
+                .mapToLong(CandidateNode::availableSlots)
+                .filter(slots -> slots > 0)
+                .sum();
         return free / key.replication().replicaCount() / FREE_SLOT_DIVISOR;
     }
 
@@ -344,7 +384,8 @@ public final class VolumeGrower {
      */
     private record Round(int created, String failure) {}
 
-    private Round createAll(Growth growth, List<List<CandidateNode>> placements) throws NotCommittedException, InterruptedException {
+    private Round createAll(Growth growth, List<List<CandidateNode>> placements)
+            throws NotCommittedException, InterruptedException {
         GrowthRequest request = growth.request();
         int next = 0;
         List<Future<String>> creations = new ArrayList<>();
@@ -380,7 +421,8 @@ public final class VolumeGrower {
             creationPermits.acquire();
             try {
                 if (growth.isCancelled()) return COLLECTION_DELETED;
-                return volumeCreation.create(id, servers.stream().map(CandidateNode::nodeId).toList(), growth.request());
+                return volumeCreation.create(
+                        id, servers.stream().map(CandidateNode::nodeId).toList(), growth.request());
             } finally {
                 creationPermits.release();
             }
@@ -395,7 +437,8 @@ public final class VolumeGrower {
             case PlacementResult.NoSlots(var reason) -> new Growth.Result.NoSlots(reason);
             // The servers may recover at any moment, so this failure is retryable.
             case PlacementResult.Unavailable(var reason) -> new Growth.Result.Failed(reason);
-            case PlacementResult.Chosen _ -> throw new IllegalArgumentException("the placement succeeded but contains no servers");
+            case PlacementResult.Chosen _ ->
+                throw new IllegalArgumentException("the placement succeeded but contains no servers");
         };
     }
 }

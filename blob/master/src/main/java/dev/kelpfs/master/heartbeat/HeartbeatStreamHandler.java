@@ -25,6 +25,7 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
      */
     @GuardedBy("this")
     private final StreamObserver<HeartbeatResponse> responses;
+
     @GuardedBy("this")
     private boolean closed;
     /** Confined to the thread that handles heartbeats. */
@@ -49,16 +50,24 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
         noteVolumeIds(heartbeat);
         HeartbeatOutcome outcome = streams.topology().processHeartbeat(session, heartbeat);
         switch (outcome) {
-            case HeartbeatOutcome.Accepted(var isFirst, var needsFullList) -> accepted(heartbeat, isFirst, needsFullList);
+            case HeartbeatOutcome.Accepted(var isFirst, var needsFullList) ->
+                accepted(heartbeat, isFirst, needsFullList);
             case HeartbeatOutcome.ServerStopping() -> {
                 LOG.info("Volume server {} has deregistered", name);
                 complete();
             }
-            case HeartbeatOutcome.Ignored() -> { }
+            case HeartbeatOutcome.Ignored() -> {}
             case HeartbeatOutcome.DuplicateDirectories(var ids, var other) -> {
-                LOG.warn("{}:{} reports directories {}, which {} has already registered: the same disk, or a copy" + " of it, is mounted twice",
-                        heartbeat.getIp(), heartbeat.getPort(), ids, other);
-                respond(HeartbeatResponse.newBuilder().addAllDuplicatedUuids(ids).build());
+                LOG.warn(
+                        "{}:{} reports directories {}, which {} has already registered: the same disk, or a copy"
+                                + " of it, is mounted twice",
+                        heartbeat.getIp(),
+                        heartbeat.getPort(),
+                        ids,
+                        other);
+                respond(HeartbeatResponse.newBuilder()
+                        .addAllDuplicatedUuids(ids)
+                        .build());
                 fail(Status.ALREADY_EXISTS.withDescription("directories " + ids + " belong to " + other));
             }
             case HeartbeatOutcome.Rejected(var reason) -> {
@@ -69,13 +78,19 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     }
 
     private void accepted(Heartbeat heartbeat, boolean isFirst, boolean needsFullList) {
-        if (heartbeat.hasVolumeDigest()) streams.metrics().heartbeat(needsFullList ? "volumeDigestMismatch" : "volumeDigestMatch");
+        if (heartbeat.hasVolumeDigest())
+            streams.metrics().heartbeat(needsFullList ? "volumeDigestMismatch" : "volumeDigestMatch");
         if (isFirst) {
             name = heartbeat.getIp() + ":" + heartbeat.getPort();
             LOG.info("Volume server {} has connected with {} volumes", name, heartbeat.getVolumesCount());
-            respond(streams.settings().toBuilder().setVolumeDigestSupported(true).build());
+            respond(streams.settings().toBuilder()
+                    .setVolumeDigestSupported(true)
+                    .build());
         } else if (needsFullList) {
-            respond(streams.settings().toBuilder().setResendFullVolumeList(true).setVolumeDigestSupported(true).build());
+            respond(streams.settings().toBuilder()
+                    .setResendFullVolumeList(true)
+                    .setVolumeDigestSupported(true)
+                    .build());
         }
     }
 
@@ -84,7 +99,8 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
         if (heartbeat.getNewVolumesCount() > 0) streams.metrics().heartbeat("newVolumes");
         if (heartbeat.getDeletedVolumesCount() > 0) streams.metrics().heartbeat("deletedVolumes");
         if (heartbeat.getChangedVolumesCount() > 0) streams.metrics().heartbeat("changedVolumes");
-        if (heartbeat.getVolumesCount() > 0 || heartbeat.getHasNoVolumes()) streams.metrics().heartbeat("Volumes");
+        if (heartbeat.getVolumesCount() > 0 || heartbeat.getHasNoVolumes())
+            streams.metrics().heartbeat("Volumes");
         if (heartbeat.getNewEcShardsCount() > 0) streams.metrics().heartbeat("newEcShards");
         if (heartbeat.getEcShardsCount() > 0) streams.metrics().heartbeat("ecShards");
     }
@@ -102,7 +118,10 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     private void redirectToLeader() {
         Optional<ServerAddress> leader = streams.leadership().leader();
         if (leader.isEmpty()) fail(NotLeader.status());
-        else respond(HeartbeatResponse.newBuilder().setLeader(leader.get().withBothPorts()).build());
+        else
+            respond(HeartbeatResponse.newBuilder()
+                    .setLeader(leader.get().withBothPorts())
+                    .build());
     }
 
     @Override

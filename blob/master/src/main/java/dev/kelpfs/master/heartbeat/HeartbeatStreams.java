@@ -24,8 +24,13 @@ public final class HeartbeatStreams implements AutoCloseable {
     private final Set<HeartbeatStreamHandler> open = new CopyOnWriteArraySet<>();
 
     public HeartbeatStreams(
-            LeadershipStatus leadership, LiveTopology topology, FileKeys keys, VolumeIds volumeIds, MasterMetrics metrics,
-            long volumeSizeLimitBytes, boolean preallocate) {
+            LeadershipStatus leadership,
+            LiveTopology topology,
+            FileKeys keys,
+            VolumeIds volumeIds,
+            MasterMetrics metrics,
+            long volumeSizeLimitBytes,
+            boolean preallocate) {
         this.leadership = leadership;
         this.topology = topology;
         this.keys = keys;
@@ -41,7 +46,7 @@ public final class HeartbeatStreams implements AutoCloseable {
     /** Handles a new stream from a volume server. */
     public StreamObserver<Heartbeat> open(StreamObserver<HeartbeatResponse> responses) {
         // With a cancel handler set, gRPC drops a response to a disconnected server instead of throwing an exception.
-        if (responses instanceof ServerCallStreamObserver<HeartbeatResponse> call) call.setOnCancelHandler(() -> { });
+        if (responses instanceof ServerCallStreamObserver<HeartbeatResponse> call) call.setOnCancelHandler(() -> {});
         HeartbeatStreamHandler stream = new HeartbeatStreamHandler(this, responses);
         open.add(stream);
         return stream;

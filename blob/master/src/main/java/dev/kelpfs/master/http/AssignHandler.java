@@ -48,14 +48,23 @@ final class AssignHandler {
         parameters.validate();
         OptionalLong memoryMap = parameters.number("memoryMapMaxSizeMb");
         if (memoryMap.orElse(0) < 0 || memoryMap.orElse(0) > MAX_UINT32) {
-            throw new IllegalArgumentException("memoryMapMaxSizeMb must be between 0 and " + MAX_UINT32 + ", got " + memoryMap.orElse(0));
+            throw new IllegalArgumentException(
+                    "memoryMapMaxSizeMb must be between 0 and " + MAX_UINT32 + ", got " + memoryMap.orElse(0));
         }
         int writableVolumes = (int) Math.min(Integer.MAX_VALUE, parameters.unsigned("writableVolumeCount", 0));
         return new AssignParameters(
-                parameters.unsigned("count", 1), parameters.text("collection"), parameters.text("replication"),
-                parameters.text("ttl"), parameters.text("disk"), parameters.text("dataCenter"), parameters.text("rack"),
-                parameters.text("dataNode"), parameters.unsigned("dataSize", 0),
-                writableVolumes, parameters.number("preallocate"), (int) memoryMap.orElse(0));
+                parameters.unsigned("count", 1),
+                parameters.text("collection"),
+                parameters.text("replication"),
+                parameters.text("ttl"),
+                parameters.text("disk"),
+                parameters.text("dataCenter"),
+                parameters.text("rack"),
+                parameters.text("dataNode"),
+                parameters.unsigned("dataSize", 0),
+                writableVolumes,
+                parameters.number("preallocate"),
+                (int) memoryMap.orElse(0));
     }
 
     private Response render(AssignOutcome outcome, MasterParameters parameters) {
@@ -75,14 +84,15 @@ final class AssignHandler {
      */
     static Response notLeading(MasterParameters parameters) {
         return error(503, "this master may no longer be the leader; try again shortly", parameters)
-                .header("Retry-After", "1").header(HttpForwarder.NOT_LEADER, "1");
+                .header("Retry-After", "1")
+                .header(HttpForwarder.NOT_LEADER, "1");
     }
 
     private Response assigned(AssignOutcome.Assigned assigned, MasterParameters parameters) {
         NodeLocation location = assigned.locations().getFirst();
         String fid = assigned.first().toString();
-        String json = "{\"fid\":\"" + fid + "\",\"url\":" + JsonText.quote(location.url())
-                + ",\"publicUrl\":" + JsonText.quote(location.publicUrl()) + ",\"count\":" + assigned.count() + "}";
+        String json = "{\"fid\":\"" + fid + "\",\"url\":" + JsonText.quote(location.url()) + ",\"publicUrl\":"
+                + JsonText.quote(location.publicUrl()) + ",\"count\":" + assigned.count() + "}";
         Response response = Response.json(200, parameters.isPretty() ? JsonText.indented(json) : json);
         String token = tokens.sign(fid, assigned.count());
         return token.isEmpty() ? response : response.header("Authorization", "Bearer " + token);

@@ -25,14 +25,23 @@ final class ClusterStatusJson {
         List<MemberProgress> masters = leadership.masters();
         return JsonObject.of(json -> {
             if (leads) json.put("IsLeader", true);
-            json.putIfAny("Leader", leadership.leader().map(ServerAddress::withBothPorts).orElse(""));
-            List<String> others = masters.stream().map(MemberProgress::address).filter(other -> !other.isSameServer(leadership.address()))
-                    .map(other -> '"' + other.withBothPorts() + '"').toList();
+            json.putIfAny(
+                    "Leader",
+                    leadership.leader().map(ServerAddress::withBothPorts).orElse(""));
+            List<String> others = masters.stream()
+                    .map(MemberProgress::address)
+                    .filter(other -> !other.isSameServer(leadership.address()))
+                    .map(other -> '"' + other.withBothPorts() + '"')
+                    .toList();
             if (!others.isEmpty()) json.raw("Peers", JsonText.array(others));
             json.putIfAny("MaxVolumeId", leadership.highestVolumeId());
             json.put("Term", leadership.term());
             if (leads) json.put("LeadsForSeconds", leadership.leaderAge().toSeconds());
-            if (leads && !masters.isEmpty()) json.raw("Masters", JsonText.array(masters.stream().map(ClusterStatusJson::master).toList()));
+            if (leads && !masters.isEmpty())
+                json.raw(
+                        "Masters",
+                        JsonText.array(
+                                masters.stream().map(ClusterStatusJson::master).toList()));
             json.putIfAny("WaitsFor", waitsFor);
         });
     }

@@ -31,16 +31,24 @@ final class CollectionHandler {
         if (found.isEmpty()) return unknown(name, parameters);
         List<CollectionSummary.Usage> layouts = found.getFirst().layouts();
         if (parameters.text("detail").equals("true")) {
-            List<String> objects = layouts.stream().map(layout -> usage(name, List.of(layout)).toString()).toList();
+            List<String> objects = layouts.stream()
+                    .map(layout -> usage(name, List.of(layout)).toString())
+                    .toList();
             return MasterResponses.json(200, JsonText.array(objects), parameters);
         }
-        return MasterResponses.json(200, usage(name, layouts).put("VolumeCount", layouts.size()).toString(), parameters);
+        return MasterResponses.json(
+                200, usage(name, layouts).put("VolumeCount", layouts.size()).toString(), parameters);
     }
 
     private Response unknown(String name, MasterParameters parameters) {
         List<String> absent = remover.disconnectedHolders(name);
         if (absent.isEmpty()) return MasterResponses.error(400, "collection " + name + " does not exist", parameters);
-        return MasterResponses.error(503, "collection " + name + " is on " + String.join(", ", absent) + ", none of which is connected; start one of them", parameters).header("Retry-After", "1");
+        return MasterResponses.error(
+                        503,
+                        "collection " + name + " is on " + String.join(", ", absent)
+                                + ", none of which is connected; start one of them",
+                        parameters)
+                .header("Retry-After", "1");
     }
 
     /**
@@ -50,23 +58,37 @@ final class CollectionHandler {
     Response delete(MasterParameters parameters) throws InterruptedException {
         String name = parameters.text("collection");
         if (name.isEmpty()) {
-            return MasterResponses.error(400, "collection is required; the default collection can only be deleted in weed shell, with" + " collection.delete -collection=_default_", parameters);
+            return MasterResponses.error(
+                    400,
+                    "collection is required; the default collection can only be deleted in weed shell, with"
+                            + " collection.delete -collection=_default_",
+                    parameters);
         }
         return switch (remover.remove(name)) {
             case CollectionRemover.Result.Removed _ -> Response.of(204);
-            case CollectionRemover.Result.Unknown() -> MasterResponses.error(400, "collection " + name + " does not exist", parameters);
+            case CollectionRemover.Result.Unknown() ->
+                MasterResponses.error(400, "collection " + name + " does not exist", parameters);
             case CollectionRemover.Result.Rejected(var reason) -> MasterResponses.error(409, reason, parameters);
             case CollectionRemover.Result.Incomplete(var reason) -> MasterResponses.error(500, reason, parameters);
         };
     }
 
     private JsonObject usage(String name, List<CollectionSummary.Usage> layouts) {
-        long replicas = layouts.stream().mapToLong(CollectionSummary.Usage::replicas).sum();
+        long replicas =
+                layouts.stream().mapToLong(CollectionSummary.Usage::replicas).sum();
         return new JsonObject()
                 .put("Version", KelpVersion.full())
                 .put("Collection", name)
                 .put("TotalSize", replicas * sizeLimitBytes)
-                .put("FileCount", layouts.stream().mapToLong(CollectionSummary.Usage::physicalLiveFiles).sum())
-                .put("UsedSize", layouts.stream().mapToLong(CollectionSummary.Usage::physicalLiveBytes).sum());
+                .put(
+                        "FileCount",
+                        layouts.stream()
+                                .mapToLong(CollectionSummary.Usage::physicalLiveFiles)
+                                .sum())
+                .put(
+                        "UsedSize",
+                        layouts.stream()
+                                .mapToLong(CollectionSummary.Usage::physicalLiveBytes)
+                                .sum());
     }
 }

@@ -37,15 +37,23 @@ public final class FollowerRoutes {
      * @param scheme the scheme of volume server URLs
      */
     public record Parts(
-            LeadershipStatus leadership, Function<VolumeId, Optional<LocatedVolume>> locate, HttpForwarder forward,
-            Supplier<String> waitsFor, AccessControl access, IntUnaryOperator random, boolean api,
+            LeadershipStatus leadership,
+            Function<VolumeId, Optional<LocatedVolume>> locate,
+            HttpForwarder forward,
+            Supplier<String> waitsFor,
+            AccessControl access,
+            IntUnaryOperator random,
+            boolean api,
             String scheme) {}
 
     private FollowerRoutes(Parts parts) {
         this.parts = parts;
         this.lookup = new LookupHandler(
                 new VolumeLocator(parts.locate, volume -> VolumeLocator.Holders.NONE, () -> false)::find,
-                parts.access.volumeWrites(), parts.access.volumeReads(), parts.random, parts.scheme);
+                parts.access.volumeWrites(),
+                parts.access.volumeReads(),
+                parts.random,
+                parts.scheme);
     }
 
     /** Returns all routes of a follower. */
@@ -64,10 +72,11 @@ public final class FollowerRoutes {
                 .get("/favicon.ico", exchange -> exchange.respond(MasterResponses.icon()))
                 .get("/", exchange -> page(exchange))
                 .get("/ui/index.html", exchange -> exchange.respond(ownPage()));
-        if (!parts.api) return routes.fallback(exchange -> exchange.respond(Response.error(404, "404 page not found"))).build();
+        if (!parts.api)
+            return routes.fallback(exchange -> exchange.respond(Response.error(404, "404 page not found")))
+                    .build();
         EventLoopHandler atLeader = parts.forward::forward;
-        return routes
-                .any("/dir/assign", atLeader)
+        return routes.any("/dir/assign", atLeader)
                 .any("/dir/lookup", this::lookup)
                 .any("/dir/status", atLeader)
                 .any("/vol/status", atLeader)
@@ -113,9 +122,11 @@ public final class FollowerRoutes {
         LeadershipStatus leadership = parts.leadership;
         String waitsFor = parts.waitsFor.get();
         HtmlPage page = new HtmlPage("Kelp master " + leadership.address().http());
-        leadership.leader().ifPresentOrElse(
-                leader -> page.paragraphWithServer("This master is a follower. Leader:", leader.http()),
-                () -> page.paragraph("This master is a follower. Leader: unknown"));
+        leadership
+                .leader()
+                .ifPresentOrElse(
+                        leader -> page.paragraphWithServer("This master is a follower. Leader:", leader.http()),
+                        () -> page.paragraph("This master is a follower. Leader: unknown"));
         return page.paragraph("Term " + leadership.term() + ", cluster " + leadership.clusterId())
                 .paragraph(waitsFor.isEmpty() ? "" : "Waiting: " + waitsFor)
                 .badParagraph(leadership.failure())

@@ -39,21 +39,34 @@ final class GrowHandler {
             return MasterResponses.error(406, String.valueOf(unreadable.getMessage()), parameters);
         }
         if (count == 0) return grown(0, parameters);
-        long free = topology.candidates(request.key().diskType()).stream().mapToLong(CandidateNode::freeSlots).filter(slots -> slots > 0)
+        long free = topology.candidates(request.key().diskType()).stream()
+                .mapToLong(CandidateNode::freeSlots)
+                .filter(slots -> slots > 0)
                 .sum();
         long needed = count * request.key().replication().replicaCount();
         if (free < needed) {
-            return MasterResponses.error(406, "only " + free + " volumes left, not enough for " + needed + "; start another volume server, or raise a server's volume limit (-max of weed volume," + " -volume.max of weed server)", parameters);
+            return MasterResponses.error(
+                    406,
+                    "only " + free + " volumes left, not enough for " + needed
+                            + "; start another volume server, or raise a server's volume limit (-max of weed volume,"
+                            + " -volume.max of weed server)",
+                    parameters);
         }
         return switch (grower.grow(request).await(MAX_SECONDS)) {
-            case Growth.Result.Grown(var _, int replicas, String shortfall) -> shortfall.isEmpty()
-                    ? grown(replicas, parameters)
-                    : MasterResponses.error(406, "only " + replicas + " volumes were created: " + shortfall, parameters);
+            case Growth.Result.Grown(var _, int replicas, String shortfall) ->
+                shortfall.isEmpty()
+                        ? grown(replicas, parameters)
+                        : MasterResponses.error(
+                                406, "only " + replicas + " volumes were created: " + shortfall, parameters);
             case Growth.Result.Impossible(var reason) -> rejected(reason, parameters);
             case Growth.Result.NoSlots(var reason) -> rejected(reason, parameters);
             case Growth.Result.Failed(var reason) -> MasterResponses.error(406, reason, parameters);
-            case Growth.Result.Running() -> MasterResponses.error(503,
-                    "the volumes are still being created; see /dir/status for those that are ready", parameters).header("Retry-After", "10");
+            case Growth.Result.Running() ->
+                MasterResponses.error(
+                                503,
+                                "the volumes are still being created; see /dir/status for those that are ready",
+                                parameters)
+                        .header("Retry-After", "10");
         };
     }
 
@@ -65,7 +78,8 @@ final class GrowHandler {
         } catch (IllegalArgumentException unreadable) {
             throw new IllegalArgumentException("can not parse parameter count " + text, unreadable);
         }
-        if (count.isEmpty() || count.getAsLong() < 0) throw new IllegalArgumentException("can not parse parameter count " + text);
+        if (count.isEmpty() || count.getAsLong() < 0)
+            throw new IllegalArgumentException("can not parse parameter count " + text);
         if (count.getAsLong() > GrowthSettings.MAX_VOLUMES) {
             throw new IllegalArgumentException("count must be at most " + GrowthSettings.MAX_VOLUMES + ", got " + text);
         }
@@ -73,8 +87,19 @@ final class GrowHandler {
     }
 
     private static AssignParameters withCount(AssignParameters form, int volumes) {
-        return new AssignParameters(1, form.collection(), form.replication(), form.ttl(), form.diskType(), form.dataCenter(),
-                form.rack(), form.dataNode(), 0, volumes, form.preallocateBytes(), form.memoryMapMaxSizeMib());
+        return new AssignParameters(
+                1,
+                form.collection(),
+                form.replication(),
+                form.ttl(),
+                form.diskType(),
+                form.dataCenter(),
+                form.rack(),
+                form.dataNode(),
+                0,
+                volumes,
+                form.preallocateBytes(),
+                form.memoryMapMaxSizeMib());
     }
 
     private static Response grown(long replicas, MasterParameters parameters) {

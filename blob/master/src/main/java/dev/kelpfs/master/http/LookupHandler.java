@@ -35,7 +35,10 @@ final class LookupHandler {
      * @param scheme the scheme of volume server URLs: {@code http://} or {@code https://}
      */
     LookupHandler(
-            BiFunction<VolumeId, String, Found> locate, TokenKey writeTokens, TokenKey readTokens, IntUnaryOperator random,
+            BiFunction<VolumeId, String, Found> locate,
+            TokenKey writeTokens,
+            TokenKey readTokens,
+            IntUnaryOperator random,
             String scheme) {
         this.scheme = scheme;
         this.locate = locate;
@@ -65,7 +68,9 @@ final class LookupHandler {
     static Optional<VolumeId> requestedVolume(Request request) {
         String segment = request.path().substring(1);
         int comma = segment.indexOf(',');
-        return segment.indexOf('/') >= 0 ? Optional.empty() : volumeId(comma > 0 ? segment.substring(0, comma) : segment);
+        return segment.indexOf('/') >= 0
+                ? Optional.empty()
+                : volumeId(comma > 0 ? segment.substring(0, comma) : segment);
     }
 
     private boolean isLocal(VolumeId id, MasterParameters parameters) {
@@ -85,19 +90,25 @@ final class LookupHandler {
         String fileId = parameters.text("fileId");
         String requested = requestedId(parameters);
         Optional<VolumeId> id = volumeId(requested);
-        if (id.isEmpty()) return notFound(requested, "Unknown volume id " + requested + missingIdHint(requested), parameters);
+        if (id.isEmpty())
+            return notFound(requested, "Unknown volume id " + requested + missingIdHint(requested), parameters);
         return switch (locate.apply(id.get(), parameters.text("collection"))) {
             case Found.Available(var where) -> found(fileId, requested, where, parameters);
             case Found.Unavailable offline -> unavailable(requested, offline.reason(), parameters);
             case Found.NotFound() -> notFound(requested, "volume id " + requested + " not found", parameters);
-            case Found.Unknown(var reason) -> unavailable(requested, reason, parameters).header(HttpForwarder.NOT_LEADER, "1");
+            case Found.Unknown(var reason) ->
+                unavailable(requested, reason, parameters).header(HttpForwarder.NOT_LEADER, "1");
         };
     }
 
     private Response found(String fileId, String requested, LocatedVolume where, MasterParameters parameters) {
-        List<String> locations = where.locations().stream().map(LookupHandler::location).toList();
-        Response response = MasterResponses.json(200, JsonObject.of(json ->
-                json.put("volumeOrFileId", requested).raw("locations", JsonText.array(locations))), parameters);
+        List<String> locations =
+                where.locations().stream().map(LookupHandler::location).toList();
+        Response response = MasterResponses.json(
+                200,
+                JsonObject.of(
+                        json -> json.put("volumeOrFileId", requested).raw("locations", JsonText.array(locations))),
+                parameters);
         String token = (parameters.text("read").equals("yes") ? readTokens : writeTokens).signVerbatim(fileId);
         return token.isEmpty() ? response : response.header("Authorization", "Bearer " + token);
     }
@@ -115,10 +126,13 @@ final class LookupHandler {
         if (id.isEmpty()) return missing(volume, "Unknown volume id " + volume, parameters);
         return switch (locate.apply(id.get(), parameters.text("collection"))) {
             case Found.Available(var where) -> redirect(where.locations(), request);
-            case Found.Unavailable offline -> MasterResponses.error(503, offline.reason(), parameters).header("Retry-After", "1");
+            case Found.Unavailable offline ->
+                MasterResponses.error(503, offline.reason(), parameters).header("Retry-After", "1");
             case Found.NotFound() -> missing(volume, "volume id " + volume + " not found", parameters);
-            case Found.Unknown(var reason) -> MasterResponses.error(503, reason, parameters)
-                    .header("Retry-After", "1").header(HttpForwarder.NOT_LEADER, "1");
+            case Found.Unknown(var reason) ->
+                MasterResponses.error(503, reason, parameters)
+                        .header("Retry-After", "1")
+                        .header(HttpForwarder.NOT_LEADER, "1");
         };
     }
 
@@ -128,7 +142,11 @@ final class LookupHandler {
     }
 
     private static Response unavailable(String requested, String reason, MasterParameters parameters) {
-        return MasterResponses.json(503, JsonObject.of(json -> json.put("volumeOrFileId", requested).put("error", reason)), parameters)
+        return MasterResponses.json(
+                        503,
+                        JsonObject.of(
+                                json -> json.put("volumeOrFileId", requested).put("error", reason)),
+                        parameters)
                 .header("Retry-After", "1");
     }
 
@@ -138,7 +156,8 @@ final class LookupHandler {
     }
 
     private static Response notFound(String requested, String reason, MasterParameters parameters) {
-        String json = JsonObject.of(body -> body.putIfAny("volumeOrFileId", requested).put("error", reason));
+        String json =
+                JsonObject.of(body -> body.putIfAny("volumeOrFileId", requested).put("error", reason));
         return MasterResponses.json(404, json, parameters);
     }
 
@@ -147,8 +166,7 @@ final class LookupHandler {
     }
 
     private static String location(NodeLocation location) {
-        return JsonObject.of(json -> json
-                .putIfAny("url", location.url())
+        return JsonObject.of(json -> json.putIfAny("url", location.url())
                 .putIfAny("publicUrl", location.publicUrl())
                 .putIfAny("dataCenter", location.dataCenter())
                 .putIfAny("grpcPort", location.grpcPort()));

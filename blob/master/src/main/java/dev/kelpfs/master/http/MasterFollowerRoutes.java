@@ -24,7 +24,14 @@ import java.util.function.Supplier;
  */
 public final class MasterFollowerRoutes {
     private static final List<String> MASTER_ONLY = List.of(
-            "/dir/assign", "/dir/status", "/vol/status", "/vol/grow", "/vol/vacuum", "/collection/info", "/col/delete", "/submit");
+            "/dir/assign",
+            "/dir/status",
+            "/vol/status",
+            "/vol/grow",
+            "/vol/vacuum",
+            "/collection/info",
+            "/col/delete",
+            "/submit");
 
     private final Parts parts;
     private final LookupHandler lookup;
@@ -37,7 +44,11 @@ public final class MasterFollowerRoutes {
      * @param scheme the scheme of volume server URLs
      */
     public record Parts(
-            Supplier<ServerAddress> self, FollowerVolumeMap volumes, AccessControl access, IntUnaryOperator random, String scheme) {}
+            Supplier<ServerAddress> self,
+            FollowerVolumeMap volumes,
+            AccessControl access,
+            IntUnaryOperator random,
+            String scheme) {}
 
     private MasterFollowerRoutes(Parts parts) {
         this.parts = parts;
@@ -51,7 +62,10 @@ public final class MasterFollowerRoutes {
 
     private LookupHandler lookup(Function<VolumeId, Found> where) {
         return new LookupHandler(
-                (volume, collection) -> where.apply(volume), parts.access.volumeWrites(), parts.access.volumeReads(), parts.random,
+                (volume, collection) -> where.apply(volume),
+                parts.access.volumeWrites(),
+                parts.access.volumeReads(),
+                parts.random,
                 parts.scheme);
     }
 
@@ -60,14 +74,18 @@ public final class MasterFollowerRoutes {
                 .get("/healthz", exchange -> exchange.respond(Response.of(200)))
                 .get("/readyz", exchange -> exchange.respond(ready()))
                 .get("/cluster/healthz", exchange -> exchange.respond(ready()))
-                .get("/cluster/status", exchange ->
-                        exchange.respond(MasterResponses.json(200, status(), MasterParameters.of(exchange.request()))))
+                .get(
+                        "/cluster/status",
+                        exchange -> exchange.respond(
+                                MasterResponses.json(200, status(), MasterParameters.of(exchange.request()))))
                 .get("/", exchange -> exchange.respond(page()))
                 .get("/ui/index.html", exchange -> exchange.respond(page()))
                 .any("/dir/lookup", ParameterHandler.at(this::lookup));
         for (String path : MASTER_ONLY) {
-            routes.any(path, exchange ->
-                    exchange.respond(MasterResponses.error(406, unsupportedMessage(), MasterParameters.of(exchange.request()))));
+            routes.any(
+                    path,
+                    exchange -> exchange.respond(
+                            MasterResponses.error(406, unsupportedMessage(), MasterParameters.of(exchange.request()))));
         }
         return routes.fallback(ParameterHandler.at(this::redirect)).build();
     }
@@ -93,20 +111,28 @@ public final class MasterFollowerRoutes {
 
     private Response ready() {
         if (parts.volumes.isComplete()) return Response.of(200);
-        return Response.error(503, "volume locations have not been received from a leader yet; configured masters: " + parts.volumes.masters());
+        return Response.error(
+                503,
+                "volume locations have not been received from a leader yet; configured masters: "
+                        + parts.volumes.masters());
     }
 
     private String unsupportedMessage() {
-        return "this is a master.follower, which only serves lookups; send the request to a master: " + parts.volumes.leader().map(ServerAddress::http).orElse("one of " + parts.volumes.masters());
+        return "this is a master.follower, which only serves lookups; send the request to a master: "
+                + parts.volumes.leader().map(ServerAddress::http).orElse("one of " + parts.volumes.masters());
     }
 
     private String status() {
         FollowerVolumeMap volumes = parts.volumes;
         return JsonObject.of(json -> {
             json.put("Kind", "master.follower");
-            json.putIfAny("Leader", volumes.leader().map(ServerAddress::withBothPorts).orElse(""));
-            json.raw("Masters", JsonText.array(
-                    volumes.masters().stream().map(master -> '"' + master.withBothPorts() + '"').toList()));
+            json.putIfAny(
+                    "Leader", volumes.leader().map(ServerAddress::withBothPorts).orElse(""));
+            json.raw(
+                    "Masters",
+                    JsonText.array(volumes.masters().stream()
+                            .map(master -> '"' + master.withBothPorts() + '"')
+                            .toList()));
             json.put("Complete", volumes.isComplete());
             json.put("Volumes", volumes.count());
         });
@@ -115,11 +141,16 @@ public final class MasterFollowerRoutes {
     private Response page() {
         FollowerVolumeMap volumes = parts.volumes;
         HtmlPage page = new HtmlPage("Kelp master.follower " + parts.self.get().http())
-                .paragraph("This process only serves lookups. It is not a member of the master quorum and does not" + " vote.");
-        volumes.leader().ifPresentOrElse(
-                leader -> page.paragraphWithServer("Following master", leader.http()),
-                () -> page.badParagraph("No leader is reachable; configured masters: " + volumes.masters()));
-        return page.paragraph(volumes.isComplete()
-                ? "Tracking the locations of " + volumes.count() + " volumes." : "No volume locations have been received from a master yet.").response();
+                .paragraph("This process only serves lookups. It is not a member of the master quorum and does not"
+                        + " vote.");
+        volumes.leader()
+                .ifPresentOrElse(
+                        leader -> page.paragraphWithServer("Following master", leader.http()),
+                        () -> page.badParagraph("No leader is reachable; configured masters: " + volumes.masters()));
+        return page.paragraph(
+                        volumes.isComplete()
+                                ? "Tracking the locations of " + volumes.count() + " volumes."
+                                : "No volume locations have been received from a master yet.")
+                .response();
     }
 }

@@ -27,8 +27,26 @@ record MasterParameters(Query query, Map<String, String> form) {
     private static final int MAX_FIELDS = 100;
     private static final int MAX_FIELD_HEADER_BYTES = 4 << 10;
     private static final KnownParameters KNOWN = KnownParameters.of(List.of(
-            "cm", "collection", "count", "dataCenter", "dataNode", "dataSize", "detail", "disk", "fileId", "fsync", "garbageThreshold",
-            "memoryMapMaxSizeMb", "preallocate", "rack", "read", "replication", "ts", "ttl", "volumeId", "writableVolumeCount"));
+            "cm",
+            "collection",
+            "count",
+            "dataCenter",
+            "dataNode",
+            "dataSize",
+            "detail",
+            "disk",
+            "fileId",
+            "fsync",
+            "garbageThreshold",
+            "memoryMapMaxSizeMb",
+            "preallocate",
+            "rack",
+            "read",
+            "replication",
+            "ts",
+            "ttl",
+            "volumeId",
+            "writableVolumeCount"));
 
     static MasterParameters of(Request request) {
         return new MasterParameters(request.query(), Map.of());
@@ -55,7 +73,9 @@ record MasterParameters(Query query, Map<String, String> form) {
         if (isOfType(type, MULTIPART)) {
             readParts(type, body, fields);
         } else {
-            Query.parse(body.toString(StandardCharsets.UTF_8)).asMap().forEach((name, values) -> fields.put(name, values.getFirst()));
+            Query.parse(body.toString(StandardCharsets.UTF_8))
+                    .asMap()
+                    .forEach((name, values) -> fields.put(name, values.getFirst()));
         }
         return new MasterParameters(request.query(), fields);
     }
@@ -120,7 +140,8 @@ record MasterParameters(Query query, Map<String, String> form) {
         try {
             return OptionalLong.of(Long.parseLong(text));
         } catch (NumberFormatException unreadable) {
-            throw new IllegalArgumentException("parameter " + name + " must be a number, got \"" + text + "\"", unreadable);
+            throw new IllegalArgumentException(
+                    "parameter " + name + " must be a number, got \"" + text + "\"", unreadable);
         }
     }
 }

@@ -8,8 +8,9 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 /** Responses shared by many handlers: JSON, optionally pretty-printed, and the favicon. */
 final class MasterResponses {
     /** The favicon, a kelp leaf. */
-    private static final String ICON = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 16 16\"><path fill=\"#2a6b4f\""
-            + " d=\"M8 16C3 12 3 8 8 0c5 8 5 12 0 16z\"/></svg>";
+    private static final String ICON =
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 16 16\"><path fill=\"#2a6b4f\""
+                    + " d=\"M8 16C3 12 3 8 8 0c5 8 5 12 0 16z\"/></svg>";
 
     private MasterResponses() {}
 
@@ -27,6 +28,8 @@ final class MasterResponses {
     }
 
     static Response icon() {
-        return Response.of(200).header(HttpHeaderNames.CONTENT_TYPE, "image/svg+xml").body(ICON);
+        return Response.of(200)
+                .header(HttpHeaderNames.CONTENT_TYPE, "image/svg+xml")
+                .body(ICON);
     }
 }

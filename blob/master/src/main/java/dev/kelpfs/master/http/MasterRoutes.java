@@ -44,20 +44,39 @@ public final class MasterRoutes {
      * @param scheme the scheme of volume server URLs
      */
     public record Parts(
-            LeadershipStatus leadership, LiveTopology topology, VolumeLocator locator, Assigner assigner,
-            VolumeGrower grower, CollectionRemover collections, Vacuumer vacuumer, UploadForwarder relay,
-            AssignParameters.Defaults defaults, AccessControl access, Ticker ticker, IntUnaryOperator random,
-            Supplier<String> waitsFor, Supplier<List<AutomaticRepair>> repairs,
-            int sizeLimitMib, double garbageThreshold, ExecutorService threads, boolean api, String scheme) {}
+            LeadershipStatus leadership,
+            LiveTopology topology,
+            VolumeLocator locator,
+            Assigner assigner,
+            VolumeGrower grower,
+            CollectionRemover collections,
+            Vacuumer vacuumer,
+            UploadForwarder relay,
+            AssignParameters.Defaults defaults,
+            AccessControl access,
+            Ticker ticker,
+            IntUnaryOperator random,
+            Supplier<String> waitsFor,
+            Supplier<List<AutomaticRepair>> repairs,
+            int sizeLimitMib,
+            double garbageThreshold,
+            ExecutorService threads,
+            boolean api,
+            String scheme) {}
 
     private MasterRoutes(Parts parts) {
         this.parts = parts;
         this.assign = new AssignHandler(parts.assigner, parts.defaults, parts.access.volumeWrites());
         this.lookup = new LookupHandler(
-                parts.locator::find, parts.access.volumeWrites(), parts.access.volumeReads(), parts.random, parts.scheme);
+                parts.locator::find,
+                parts.access.volumeWrites(),
+                parts.access.volumeReads(),
+                parts.random,
+                parts.scheme);
         this.grow = new GrowHandler(parts.grower, parts.topology, parts.defaults);
         this.vacuum = new VacuumHandler(parts.vacuumer, parts.garbageThreshold, parts.threads, this::directoryStatus);
-        this.submit = new SubmitHandler(parts.assigner, parts.defaults, parts.access.volumeWrites(), parts.relay, parts.ticker);
+        this.submit = new SubmitHandler(
+                parts.assigner, parts.defaults, parts.access.volumeWrites(), parts.relay, parts.ticker);
         this.collection = new CollectionHandler(parts.topology, parts.collections, (long) parts.sizeLimitMib << 20);
         this.page = new StatusPage(parts.leadership, parts.topology, parts.sizeLimitMib, parts.waitsFor, parts.repairs);
     }
@@ -78,9 +97,10 @@ public final class MasterRoutes {
                 .get("/favicon.ico", exchange -> exchange.respond(MasterResponses.icon()))
                 .get("/", EventLoopHandler.blocking(request -> page.response()))
                 .get("/ui/index.html", EventLoopHandler.blocking(request -> page.response()));
-        if (!parts.api) return routes.fallback(exchange -> exchange.respond(Response.error(404, "404 page not found"))).build();
-        return routes
-                .any("/dir/assign", ParameterHandler.at(assign::handle))
+        if (!parts.api)
+            return routes.fallback(exchange -> exchange.respond(Response.error(404, "404 page not found")))
+                    .build();
+        return routes.any("/dir/assign", ParameterHandler.at(assign::handle))
                 .any("/dir/lookup", ParameterHandler.at(responding(lookup::lookup)))
                 .any("/dir/status", ParameterHandler.at(blocking(this::directoryStatus)))
                 .any("/vol/status", ParameterHandler.at(blocking(this::volumeStatus)))
@@ -99,7 +119,8 @@ public final class MasterRoutes {
     }
 
     private void clusterStatus(Exchange exchange, MasterParameters parameters) {
-        exchange.respond(MasterResponses.json(200, ClusterStatusJson.of(parts.leadership, parts.waitsFor.get()), parameters));
+        exchange.respond(
+                MasterResponses.json(200, ClusterStatusJson.of(parts.leadership, parts.waitsFor.get()), parameters));
     }
 
     private Response directoryStatus(MasterParameters parameters) {

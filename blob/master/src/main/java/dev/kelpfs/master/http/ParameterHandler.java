@@ -1,8 +1,8 @@
 package dev.kelpfs.master.http;
 
+import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Exchange;
 import dev.kelpfs.http.HttpException;
-import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Request;
 import io.netty.handler.codec.http.HttpHeaderNames;
 
@@ -36,6 +36,8 @@ interface ParameterHandler {
     private static boolean hasForm(Request request) {
         return !request.isRead()
                 && request.contentLength() != 0
-                && request.header(HttpHeaderNames.CONTENT_TYPE).filter(MasterParameters::isForm).isPresent();
+                && request.header(HttpHeaderNames.CONTENT_TYPE)
+                        .filter(MasterParameters::isForm)
+                        .isPresent();
     }
 }

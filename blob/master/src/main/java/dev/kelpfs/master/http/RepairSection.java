@@ -27,8 +27,10 @@ final class RepairSection {
     }
 
     private static void list(HtmlPage page, String title, AutomaticRepair repair, RepairState... states) {
-        List<String> lines = repair.getRepairsList().stream().filter(each -> Set.of(states).contains(each.getState()))
-                .map(VolumeRepair::getText).toList();
+        List<String> lines = repair.getRepairsList().stream()
+                .filter(each -> Set.of(states).contains(each.getState()))
+                .map(VolumeRepair::getText)
+                .toList();
         if (!lines.isEmpty()) page.subheading(title).list(lines, MAX_SHOWN);
     }
 }

@@ -31,7 +31,11 @@ final class StatusPage {
      *
      * @param waitsFor supplies the problem that requires operator action, or the empty string if there is none
      */
-    StatusPage(LeadershipStatus leadership, LiveTopology topology, long sizeLimitMib, Supplier<String> waitsFor,
+    StatusPage(
+            LeadershipStatus leadership,
+            LiveTopology topology,
+            long sizeLimitMib,
+            Supplier<String> waitsFor,
             Supplier<List<AutomaticRepair>> repairs) {
         this.repairs = repairs;
         this.leadership = leadership;
@@ -48,7 +52,8 @@ final class StatusPage {
         HtmlPage page = new HtmlPage("Kelp master " + leadership.address().http())
                 .table()
                 .titledRow("Version", KelpVersion.full())
-                .titledRow("Leader", leadership.leader().map(ServerAddress::http).orElse("unknown"))
+                .titledRow(
+                        "Leader", leadership.leader().map(ServerAddress::http).orElse("unknown"))
                 .titledRow("Term", leadership.term())
                 .titledRow("Leader for", leadership.leaderAge().toSeconds() + " s")
                 .titledRow("Cluster", leadership.clusterId())
@@ -75,7 +80,8 @@ final class StatusPage {
         page.heading("Masters").table("Master", "Entries behind", "Last response", "State");
         for (MemberProgress master : masters) {
             String state = master.contact().label();
-            page.row(Cell.server(master.address().http()),
+            page.row(
+                    Cell.server(master.address().http()),
                     master.entriesBehind().isPresent() ? master.entriesBehind().getAsLong() : "",
                     master.silentFor().map(time -> time.toMillis() + " ms ago").orElse(""),
                     master.contact().isLateOrSilent() ? Cell.bad(state) : state);
@@ -85,24 +91,39 @@ final class StatusPage {
     private static void down(HtmlPage page, List<LeadershipStatus.DownServer> servers) {
         if (servers.isEmpty()) return;
         page.badHeading("Offline volume servers").table("Data center", "Rack", "Server", "Volumes", "Since");
-        servers.stream().limit(SHOWN_DOWN).forEach(server ->
-                page.row(server.dataCenter(), server.rack(), server.url(), server.volumes(), server.since()));
+        servers.stream()
+                .limit(SHOWN_DOWN)
+                .forEach(server ->
+                        page.row(server.dataCenter(), server.rack(), server.url(), server.volumes(), server.since()));
         if (servers.size() > SHOWN_DOWN) page.paragraph("and " + (servers.size() - SHOWN_DOWN) + " more");
     }
 
     private static void incomplete(HtmlPage page, List<LeadershipStatus.IncompleteServer> servers) {
         if (servers.isEmpty()) return;
-        page.badHeading("Volume servers with missing volumes (check for unmounted disks)").table("Server", "Volumes");
-        servers.stream().limit(SHOWN_DOWN).forEach(server -> page.row(server.url(),
-                TopologyJson.ranges(server.missing().stream().map(MissingVolume::getVolumeId).toList())));
+        page.badHeading("Volume servers with missing volumes (check for unmounted disks)")
+                .table("Server", "Volumes");
+        servers.stream()
+                .limit(SHOWN_DOWN)
+                .forEach(server -> page.row(
+                        server.url(),
+                        TopologyJson.ranges(server.missing().stream()
+                                .map(MissingVolume::getVolumeId)
+                                .toList())));
     }
 
     private static void servers(HtmlPage page, List<NodeSummary> nodes) {
-        page.heading("Volume servers").table("Data center", "Rack", "Server", "Volumes", "Ids", "EC shards", "Max", "State");
+        page.heading("Volume servers")
+                .table("Data center", "Rack", "Server", "Volumes", "Ids", "EC shards", "Max", "State");
         for (NodeSummary node : nodes) {
-            page.row(node.location().dataCenter(), node.location().rack(), Cell.server(node.location().publicUrl()), node.volumes(),
-                    node.volumeIdsByType().stream().map(TopologyJson::ranges).collect(Collectors.joining(" ")), node.ecShards(),
-                    node.maxVolumes(), node.problem().isEmpty() ? "ok" : node.problem());
+            page.row(
+                    node.location().dataCenter(),
+                    node.location().rack(),
+                    Cell.server(node.location().publicUrl()),
+                    node.volumes(),
+                    node.volumeIdsByType().stream().map(TopologyJson::ranges).collect(Collectors.joining(" ")),
+                    node.ecShards(),
+                    node.maxVolumes(),
+                    node.problem().isEmpty() ? "ok" : node.problem());
         }
     }
 }

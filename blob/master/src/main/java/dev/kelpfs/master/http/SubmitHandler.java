@@ -34,6 +34,7 @@ final class SubmitHandler {
     private static final long MAX_BYTES = 256L << 20;
     /** Allowance for the form's parts other than the file. */
     private static final long FORM_BYTES = 1 << 20;
+
     private static final Duration ASSIGN_BUDGET = Duration.ofSeconds(30);
     private static final String PAIR_PREFIX = "seaweed-";
     private static final List<String> FILE_PARAMETERS = List.of("ts", "cm", "fsync");
@@ -46,7 +47,12 @@ final class SubmitHandler {
     private final UploadForwarder relay;
     private final Ticker ticker;
 
-    SubmitHandler(Assigner assigner, AssignParameters.Defaults defaults, TokenKey tokens, UploadForwarder relay, Ticker ticker) {
+    SubmitHandler(
+            Assigner assigner,
+            AssignParameters.Defaults defaults,
+            TokenKey tokens,
+            UploadForwarder relay,
+            Ticker ticker) {
         this.assigner = assigner;
         this.defaults = defaults;
         this.tokens = tokens;
@@ -57,8 +63,11 @@ final class SubmitHandler {
     /** Handles an upload. Parameters are only read from the query, because the body is the file. */
     void handle(Exchange exchange) {
         MasterParameters parameters = MasterParameters.of(exchange.request());
-        if (HttpMethod.POST.equals(exchange.request().method())) exchange.offload(request -> submit(request, parameters));
-        else exchange.respond(MasterResponses.error(405, "Only submit via POST!", parameters).header(HttpHeaderNames.ALLOW, "POST"));
+        if (HttpMethod.POST.equals(exchange.request().method()))
+            exchange.offload(request -> submit(request, parameters));
+        else
+            exchange.respond(MasterResponses.error(405, "Only submit via POST!", parameters)
+                    .header(HttpHeaderNames.ALLOW, "POST"));
     }
 
     private Response submit(Request request, MasterParameters parameters) throws IOException, InterruptedException {
@@ -67,7 +76,11 @@ final class SubmitHandler {
         }
         for (String header : UNSUPPORTED) {
             if (request.headers().contains(header)) {
-                return MasterResponses.error(400, header + " is not supported here, because the whole file is stored under a new id;" + " nothing was stored", parameters);
+                return MasterResponses.error(
+                        400,
+                        header + " is not supported here, because the whole file is stored under a new id;"
+                                + " nothing was stored",
+                        parameters);
             }
         }
         Optional<String> fault = request.query().fault().or(parameters::fault);
@@ -77,7 +90,8 @@ final class SubmitHandler {
         try {
             options = AssignHandler.form(parameters).read(defaults);
         } catch (IllegalArgumentException unreadable) {
-            return MasterResponses.error(500, "rpc error: code = Unknown desc = " + unreadable.getMessage(), parameters);
+            return MasterResponses.error(
+                    500, "rpc error: code = Unknown desc = " + unreadable.getMessage(), parameters);
         }
         return switch (assign(request, options)) {
             case AssignOutcome.Assigned assigned -> store(request, file, assigned, parameters);
@@ -93,14 +107,16 @@ final class SubmitHandler {
         long startNanos = ticker.nanos();
         while (true) {
             AssignOutcome outcome = assigner.assign(options, request::isAbandoned);
-            boolean again = outcome instanceof AssignOutcome.RetryLater && ticker.since(startNanos).compareTo(ASSIGN_BUDGET) < 0
+            boolean again = outcome instanceof AssignOutcome.RetryLater
+                    && ticker.since(startNanos).compareTo(ASSIGN_BUDGET) < 0
                     && !request.isAbandoned();
             if (!again) return outcome;
             TimeUnit.SECONDS.sleep(((AssignOutcome.RetryLater) outcome).afterSeconds());
         }
     }
 
-    private Response store(Request request, SubmittedFile file, AssignOutcome.Assigned assigned, MasterParameters parameters)
+    private Response store(
+            Request request, SubmittedFile file, AssignOutcome.Assigned assigned, MasterParameters parameters)
             throws IOException, InterruptedException {
         NodeLocation location = assigned.locations().getFirst();
         String fid = assigned.first().toString();
@@ -113,12 +129,14 @@ final class SubmitHandler {
         } catch (IOException failed) {
             return MasterResponses.error(500, String.valueOf(failed.getMessage()), parameters);
         }
-        return MasterResponses.json(201, JsonObject.of(json -> json
-                .put("fileName", file.name())
-                .put("fid", fid)
-                .put("fileUrl", PublicUrl.withoutScheme(location.publicUrl(), "/" + fid))
-                .put("size", stored.bytes())
-                .put("eTag", stored.eTag())), parameters);
+        return MasterResponses.json(
+                201,
+                JsonObject.of(json -> json.put("fileName", file.name())
+                        .put("fid", fid)
+                        .put("fileUrl", PublicUrl.withoutScheme(location.publicUrl(), "/" + fid))
+                        .put("size", stored.bytes())
+                        .put("eTag", stored.eTag())),
+                parameters);
     }
 
     /**
@@ -129,7 +147,10 @@ final class SubmitHandler {
         for (String name : FILE_PARAMETERS) {
             String value = parameters.text(name);
             if (value.isEmpty()) continue;
-            query.append(query.isEmpty() ? '?' : '&').append(name).append('=').append(URLEncoder.encode(value, StandardCharsets.UTF_8));
+            query.append(query.isEmpty() ? '?' : '&')
+                    .append(name)
+                    .append('=')
+                    .append(URLEncoder.encode(value, StandardCharsets.UTF_8));
         }
         return query.toString();
     }
@@ -138,7 +159,8 @@ final class SubmitHandler {
         Map<String, String> pairs = new LinkedHashMap<>();
         request.headers().forEach(header -> {
             if (header.getKey().toLowerCase(Locale.ROOT).startsWith(PAIR_PREFIX)
-                    || header.getKey().equalsIgnoreCase("Content-Language")) pairs.put(header.getKey(), header.getValue());
+                    || header.getKey().equalsIgnoreCase("Content-Language"))
+                pairs.put(header.getKey(), header.getValue());
         });
         return pairs;
     }

@@ -30,6 +30,7 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
     private static final String NAMELESS = "submit";
     /** Maximum size of an unnamed part, which is buffered while the following parts are read. */
     private static final int MAX_NAMELESS_BYTES = 1 << 20;
+
     private static final int BUFFER_BYTES = 16 << 10;
 
     /**
@@ -43,18 +44,25 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
         if (type.isEmpty()) throw new HttpException(400, "request Content-Type isn't multipart/form-data");
         if (Boundary.isForm(type)) return ofForm(request, Boundary.ofContentType(type));
         if (type.regionMatches(true, 0, FORM_FIELDS, 0, FORM_FIELDS.length())) {
-            throw new HttpException(400, "a body of type " + FORM_FIELDS + " cannot contain a file; send it as multipart/form-data (curl -F file=@name) or with the" + " file's Content-Type");
+            throw new HttpException(
+                    400,
+                    "a body of type " + FORM_FIELDS
+                            + " cannot contain a file; send it as multipart/form-data (curl -F file=@name) or with the"
+                            + " file's Content-Type");
         }
         PartHeaders headers = PartHeaders.of(request.header(HttpHeaderNames.CONTENT_DISPOSITION)
-                .map(text -> Map.of("content-disposition", text)).orElse(Map.of()));
+                .map(text -> Map.of("content-disposition", text))
+                .orElse(Map.of()));
         String encoding = request.header(HttpHeaderNames.CONTENT_ENCODING).orElse("");
-        return new SubmittedFile(headers.fileName().orElse(NAMELESS), type, encoding, md5(request, headers), request.body());
+        return new SubmittedFile(
+                headers.fileName().orElse(NAMELESS), type, encoding, md5(request, headers), request.body());
     }
 
     private static SubmittedFile ofForm(Request request, Boundary boundary) throws IOException {
         MultipartReader parts = new MultipartReader(request.body(), boundary, MultipartLimits.defaults());
         PartHeaders first = parts.nextPart()
-                .orElseThrow(() -> new HttpException(400, "the multipart body has no parts; expected a part containing the file"));
+                .orElseThrow(() ->
+                        new HttpException(400, "the multipart body has no parts; expected a part containing the file"));
         if (first.fileName().isPresent()) return ofPart(request, first, onlyFile(parts));
         FileFormRules.requireOtherField(first);
         byte[] nameless = readNameless(parts);
@@ -68,9 +76,15 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
 
     private static SubmittedFile ofPart(Request request, PartHeaders headers, BodyReader content) {
         FileFormRules.requireNoMetadata(headers);
-        String encoding = headers.contentEncoding().or(() -> request.header(HttpHeaderNames.CONTENT_ENCODING)).orElse("");
+        String encoding = headers.contentEncoding()
+                .or(() -> request.header(HttpHeaderNames.CONTENT_ENCODING))
+                .orElse("");
         return new SubmittedFile(
-                headers.fileName().orElse(""), headers.contentType().orElse(""), encoding, md5(request, headers), content);
+                headers.fileName().orElse(""),
+                headers.contentType().orElse(""),
+                encoding,
+                md5(request, headers),
+                content);
     }
 
     /**
@@ -95,7 +109,10 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
             bytes.write(buffer.array(), 0, buffer.position());
             buffer.clear();
             if (bytes.size() > MAX_NAMELESS_BYTES) {
-                throw new HttpException(400, "the first form part has no file name and exceeds " + MAX_NAMELESS_BYTES + " bytes; give the file a name (filename=\"...\" in its Content-Disposition)");
+                throw new HttpException(
+                        400,
+                        "the first form part has no file name and exceeds " + MAX_NAMELESS_BYTES
+                                + " bytes; give the file a name (filename=\"...\" in its Content-Disposition)");
             }
         }
         return bytes.toByteArray();
@@ -111,6 +128,9 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
     }
 
     private static String md5(Request request, PartHeaders headers) {
-        return request.header("Content-MD5").filter(text -> !text.isEmpty()).or(headers::contentMd5).orElse("");
+        return request.header("Content-MD5")
+                .filter(text -> !text.isEmpty())
+                .or(headers::contentMd5)
+                .orElse("");
     }
 }

@@ -33,27 +33,32 @@ final class TopologyJson {
                     .computeIfAbsent(node.location().rack(), _ -> new ArrayList<>())
                     .add(node(node));
         }
-        List<String> centers = tree.entrySet().stream().map(entry -> dataCenter(entry.getKey(), entry.getValue())).toList();
+        List<String> centers = tree.entrySet().stream()
+                .map(entry -> dataCenter(entry.getKey(), entry.getValue()))
+                .toList();
         long allMax = max;
         long allFree = free;
-        String topology = JsonObject.of(json -> json
-                .put("Max", allMax)
+        String topology = JsonObject.of(json -> json.put("Max", allMax)
                 .put("Free", allFree)
                 .raw("DataCenters", JsonText.arrayOrNull(centers))
-                .raw("Layouts", JsonText.arrayOrNull(layouts.stream().map(TopologyJson::layout).toList())));
-        return JsonObject.of(json -> json.raw("Topology", topology).put("TopologyId", clusterId).put("Version", KelpVersion.full()));
+                .raw(
+                        "Layouts",
+                        JsonText.arrayOrNull(
+                                layouts.stream().map(TopologyJson::layout).toList())));
+        return JsonObject.of(json ->
+                json.raw("Topology", topology).put("TopologyId", clusterId).put("Version", KelpVersion.full()));
     }
 
     private static String dataCenter(String name, Map<String, List<String>> racks) {
         List<String> all = racks.entrySet().stream()
-                .map(rack -> JsonObject.of(json -> json.put("Id", rack.getKey()).raw("DataNodes", JsonText.arrayOrNull(rack.getValue()))))
+                .map(rack -> JsonObject.of(
+                        json -> json.put("Id", rack.getKey()).raw("DataNodes", JsonText.arrayOrNull(rack.getValue()))))
                 .toList();
         return JsonObject.of(json -> json.put("Id", name).raw("Racks", JsonText.arrayOrNull(all)));
     }
 
     private static String node(NodeSummary node) {
-        return JsonObject.of(json -> json
-                .put("Url", node.location().url())
+        return JsonObject.of(json -> json.put("Url", node.location().url())
                 .put("PublicUrl", node.location().publicUrl())
                 .put("Volumes", node.volumes())
                 .put("EcShards", node.ecShards())
@@ -83,12 +88,13 @@ final class TopologyJson {
     }
 
     private static String layout(LayoutSummary layout) {
-        List<String> writable = layout.writable().stream().map(Integer::toUnsignedString).toList();
-        return JsonObject.of(json -> json
-                .put("replication", layout.key().replication().toString())
-                .put("ttl", layout.key().ttl().toString())
-                .raw("writables", JsonText.arrayOrNull(writable))
-                .put("collection", layout.key().collection().text())
-                .raw("diskType", JsonText.quote(layout.key().diskType().readable())));
+        List<String> writable =
+                layout.writable().stream().map(Integer::toUnsignedString).toList();
+        return JsonObject.of(
+                json -> json.put("replication", layout.key().replication().toString())
+                        .put("ttl", layout.key().ttl().toString())
+                        .raw("writables", JsonText.arrayOrNull(writable))
+                        .put("collection", layout.key().collection().text())
+                        .raw("diskType", JsonText.quote(layout.key().diskType().readable())));
     }
 }

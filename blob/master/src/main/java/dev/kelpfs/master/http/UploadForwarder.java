@@ -102,18 +102,22 @@ public final class UploadForwarder implements AutoCloseable {
             // Created on demand: the cost would slow down master startup, but is negligible for an upload.
             json = new ObjectMapper().readTree(response.body());
         } catch (JacksonException unreadable) {
-            throw new IOException("upload to " + target + ": the " + response.statusCode() + " response is not JSON", unreadable);
+            throw new IOException(
+                    "upload to " + target + ": the " + response.statusCode() + " response is not JSON", unreadable);
         }
         if (response.statusCode() >= SUCCESS_END || json.hasNonNull("error")) {
-            throw new IOException("upload to " + target + ": " + response.statusCode() + " " + json.path("error").asString(""));
+            throw new IOException("upload to " + target + ": " + response.statusCode() + " "
+                    + json.path("error").asString(""));
         }
         return new Stored(json.path("size").asLong(0), json.path("eTag").asString(""));
     }
 
     private static byte[] head(SubmittedFile file, String boundary) {
-        StringBuilder head = new StringBuilder("--").append(boundary).append("\r\nContent-Disposition: form-data; name=\"file\"");
+        StringBuilder head =
+                new StringBuilder("--").append(boundary).append("\r\nContent-Disposition: form-data; name=\"file\"");
         // The header is written as one byte per char, so encode the name as UTF-8 first.
-        if (!file.name().isEmpty()) head.append("; filename=\"").append(quoted(utf8(file.name()))).append('"');
+        if (!file.name().isEmpty())
+            head.append("; filename=\"").append(quoted(utf8(file.name()))).append('"');
         if (!file.mime().isEmpty()) head.append("\r\nContent-Type: ").append(oneLine(file.mime()));
         if (!file.encoding().isEmpty()) head.append("\r\nContent-Encoding: ").append(oneLine(file.encoding()));
         if (!file.md5().isEmpty()) head.append("\r\nContent-MD5: ").append(oneLine(file.md5()));
@@ -187,6 +191,7 @@ public final class UploadForwarder implements AutoCloseable {
     }
 
     static String tooLarge(long maxBytes) {
-        return "file over the limited " + maxBytes + " bytes; get an id from /dir/assign and upload to its url, in chunks if necessary";
+        return "file over the limited " + maxBytes
+                + " bytes; get an id from /dir/assign and upload to its url, in chunks if necessary";
     }
 }

@@ -25,7 +25,11 @@ final class VacuumHandler {
      * @param threads executor for the vacuum, so that it survives a client disconnect
      * @param status renders the success response
      */
-    VacuumHandler(Vacuumer vacuumer, double defaultThreshold, ExecutorService threads, Function<MasterParameters, Response> status) {
+    VacuumHandler(
+            Vacuumer vacuumer,
+            double defaultThreshold,
+            ExecutorService threads,
+            Function<MasterParameters, Response> status) {
         this.vacuumer = vacuumer;
         this.defaultThreshold = defaultThreshold;
         this.threads = threads;
@@ -45,7 +49,8 @@ final class VacuumHandler {
         try {
             Optional<Vacuumer.Summary> summary = sweep.get();
             // The summary is empty if a cluster-wide vacuum is already running, which does the same work.
-            boolean failed = summary.filter(known -> !known.failures().isEmpty()).isPresent();
+            boolean failed =
+                    summary.filter(known -> !known.failures().isEmpty()).isPresent();
             return failed ? MasterResponses.error(500, summary.get().describe(), parameters) : status.apply(parameters);
         } catch (ExecutionException bug) {
             throw new IllegalStateException("vacuum sweep failed", bug.getCause());
@@ -59,7 +64,9 @@ final class VacuumHandler {
     private static void requireWholeCluster(MasterParameters parameters) {
         for (String name : List.of("collection", "dataCenter", "dataNode", "rack", "volumeId")) {
             if (parameters.text(name).isEmpty()) continue;
-            throw new IllegalArgumentException(name + " is not supported by this endpoint, which compacts all volumes; nothing was done;" + " use volume.vacuum in weed shell for individual volumes");
+            throw new IllegalArgumentException(
+                    name + " is not supported by this endpoint, which compacts all volumes; nothing was done;"
+                            + " use volume.vacuum in weed shell for individual volumes");
         }
     }
 
@@ -72,7 +79,8 @@ final class VacuumHandler {
             throw new IllegalArgumentException("garbageThreshold " + text + " is not a valid float number", invalid);
         }
         if (!(threshold >= 0 && threshold <= 1)) {
-            throw new IllegalArgumentException("garbageThreshold " + text + " is not a valid float number: must be between 0 and 1");
+            throw new IllegalArgumentException(
+                    "garbageThreshold " + text + " is not a valid float number: must be between 0 and 1");
         }
         return threshold;
     }

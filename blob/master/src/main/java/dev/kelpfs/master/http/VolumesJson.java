@@ -20,10 +20,15 @@ final class VolumesJson {
     private VolumesJson() {}
 
     static String of(TopologyInfo topology) {
-        long max = topology.getDiskInfosMap().values().stream().mapToLong(DiskInfo::getMaxVolumeCount).sum();
-        long free = topology.getDiskInfosMap().values().stream().mapToLong(DiskInfo::getFreeVolumeCount).sum();
+        long max = topology.getDiskInfosMap().values().stream()
+                .mapToLong(DiskInfo::getMaxVolumeCount)
+                .sum();
+        long free = topology.getDiskInfosMap().values().stream()
+                .mapToLong(DiskInfo::getFreeVolumeCount)
+                .sum();
         String centers = members(topology.getDataCenterInfosList().stream().map(VolumesJson::dataCenter));
-        String volumes = JsonObject.of(json -> json.put("Max", max).put("Free", free).raw("DataCenters", centers));
+        String volumes =
+                JsonObject.of(json -> json.put("Max", max).put("Free", free).raw("DataCenters", centers));
         return JsonObject.of(json -> json.put("Version", KelpVersion.full()).raw("Volumes", volumes));
     }
 
@@ -46,15 +51,17 @@ final class VolumesJson {
     private static String volume(VolumeInformationMessage volume) {
         ReplicaPlacement placement = ReplicaPlacement.fromByte(volume.getReplicaPlacement());
         Ttl ttl = Ttl.fromWire(volume.getTtl());
-        return JsonObject.of(json -> json
-                .put("Collection", volume.getCollection())
+        return JsonObject.of(json -> json.put("Collection", volume.getCollection())
                 .put("DiskType", volume.getDiskType())
                 .put("RemoteStorageName", volume.getRemoteStorageName())
-                .raw("ReplicaPlacement", JsonObject.of(digits -> digits
-                        .putIfAny("node", placement.otherServers())
-                        .putIfAny("rack", placement.otherRacks())
-                        .putIfAny("dc", placement.otherDataCenters())))
-                .raw("Ttl", JsonObject.of(parts -> parts.put("Count", ttl.count()).put("Unit", ttl.unitCode())))
+                .raw(
+                        "ReplicaPlacement",
+                        JsonObject.of(digits -> digits.putIfAny("node", placement.otherServers())
+                                .putIfAny("rack", placement.otherRacks())
+                                .putIfAny("dc", placement.otherDataCenters())))
+                .raw(
+                        "Ttl",
+                        JsonObject.of(parts -> parts.put("Count", ttl.count()).put("Unit", ttl.unitCode())))
                 .put("Size", volume.getSize())
                 .put("DeletedByteCount", volume.getDeletedByteCount())
                 .put("ModifiedAtSecond", volume.getModifiedAtSecond())

@@ -42,10 +42,13 @@ public final class FileKeys {
 
     @GuardedBy("lock")
     private Numbering.@Nullable Block nextBlock;
+
     @GuardedBy("lock")
     private boolean fetching;
+
     @GuardedBy("lock")
     private boolean problemLogged;
+
     @GuardedBy("lock")
     private long generation;
 
@@ -62,8 +65,8 @@ public final class FileKeys {
         this.largestUsableKey = largestUsableKey;
         this.onRefill = onRefill;
         this.highWaterMark = log.read(MasterState::highestKey);
-        this.markAdvance = new HighWaterMarkAdvance("File keys", log, MasterState::highestKey,
-                floor -> StateCommands.reserveKeys(JUMP_KEYS, floor));
+        this.markAdvance = new HighWaterMarkAdvance(
+                "File keys", log, MasterState::highestKey, floor -> StateCommands.reserveKeys(JUMP_KEYS, floor));
     }
 
     /** Reserves the first block. */
@@ -78,7 +81,8 @@ public final class FileKeys {
      * @return the first key, or empty if none are reserved, in which case a new block is requested
      */
     public OptionalLong take(long count) {
-        if (count < 1 || count > MAX_COUNT) throw new IllegalArgumentException("key count must be between 1 and " + MAX_COUNT + ", got " + count);
+        if (count < 1 || count > MAX_COUNT)
+            throw new IllegalArgumentException("key count must be between 1 and " + MAX_COUNT + ", got " + count);
         while (true) {
             Numbering.Block block = current;
             long first = block.take(count);
@@ -106,7 +110,13 @@ public final class FileKeys {
             boolean mayCollide = current.mayAllocateUpTo(key) || (nextBlock != null && nextBlock.mayAllocateUpTo(key));
             if (key <= highWaterMark && !mayCollide) return;
             floor = Math.max(highWaterMark, key);
-            LOG.warn("A volume server reported file key {}, which this master has not allocated: the master state" + " is older than the volumes, or the volumes belong to another cluster. New keys start {} above" + " {}", key, JUMP_KEYS, floor);
+            LOG.warn(
+                    "A volume server reported file key {}, which this master has not allocated: the master state"
+                            + " is older than the volumes, or the volumes belong to another cluster. New keys start {} above"
+                            + " {}",
+                    key,
+                    JUMP_KEYS,
+                    floor);
             highWaterMark = floor;
             generation++;
             current = EXHAUSTED;
@@ -166,11 +176,13 @@ public final class FileKeys {
         } finally {
             lock.unlock();
         }
-        log.propose(StateCommands.reserveKeys(numbering.blockKeys(), numbering.floor(floor))).whenComplete((applied, failed) -> {
-            String problem = failed != null ? String.valueOf(failed.getMessage())
-                    : applied instanceof ApplyResult.Rejected(var reason) ? reason : "";
-            blockReserved(expectedGeneration, applied, problem);
-        });
+        log.propose(StateCommands.reserveKeys(numbering.blockKeys(), numbering.floor(floor)))
+                .whenComplete((applied, failed) -> {
+                    String problem = failed != null
+                            ? String.valueOf(failed.getMessage())
+                            : applied instanceof ApplyResult.Rejected(var reason) ? reason : "";
+                    blockReserved(expectedGeneration, applied, problem);
+                });
     }
 
     private void blockReserved(long expectedGeneration, @Nullable ApplyResult applied, String problem) {

@@ -25,6 +25,7 @@ final class HighWaterMarkAdvance {
     private final ToLongFunction<MasterState> committed;
     private final LongFunction<MasterCommand> command;
     private final ReentrantLock lock = new ReentrantLock();
+
     @GuardedBy("lock")
     private CompletableFuture<ApplyResult> last = CompletableFuture.completedFuture(new ApplyResult.RegistryChanged());
 
@@ -35,7 +36,8 @@ final class HighWaterMarkAdvance {
      * @param committed reads the committed mark
      * @param command builds the command that moves the mark well above a given id
      */
-    HighWaterMarkAdvance(String ids, StateLog log, ToLongFunction<MasterState> committed, LongFunction<MasterCommand> command) {
+    HighWaterMarkAdvance(
+            String ids, StateLog log, ToLongFunction<MasterState> committed, LongFunction<MasterCommand> command) {
         this.ids = ids;
         this.log = log;
         this.committed = committed;

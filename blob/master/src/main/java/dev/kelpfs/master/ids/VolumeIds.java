@@ -23,13 +23,17 @@ public final class VolumeIds {
     private final StateLog log;
     /** All ids up to this one are reserved or being skipped. */
     private final AtomicLong highWaterMark;
+
     private final HighWaterMarkAdvance markAdvance;
     private volatile boolean sawForeign;
 
     public VolumeIds(StateLog log) {
         this.log = log;
         this.highWaterMark = new AtomicLong(log.read(MasterState::highestVolumeId));
-        this.markAdvance = new HighWaterMarkAdvance("Volume ids", log, MasterState::highestVolumeId,
+        this.markAdvance = new HighWaterMarkAdvance(
+                "Volume ids",
+                log,
+                MasterState::highestVolumeId,
                 floor -> StateCommands.reserveVolumeIds(JUMP_IDS, floor));
     }
 
@@ -41,7 +45,8 @@ public final class VolumeIds {
     public List<VolumeId> reserve(int count) throws NotCommittedException, InterruptedException {
         ApplyResult applied;
         try {
-            applied = log.propose(StateCommands.reserveVolumeIds(count, highWaterMark.get())).get();
+            applied = log.propose(StateCommands.reserveVolumeIds(count, highWaterMark.get()))
+                    .get();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof NotCommittedException known) throw known;
             throw new IllegalStateException("unexpected state log failure", failed);
@@ -53,7 +58,9 @@ public final class VolumeIds {
             return ids;
         }
         throw new NotCommittedException(
-                applied instanceof ApplyResult.Rejected(var reason) ? reason : "failed to reserve volume ids: " + applied);
+                applied instanceof ApplyResult.Rejected(var reason)
+                        ? reason
+                        : "failed to reserve volume ids: " + applied);
     }
 
     /** Records a volume id reported in a heartbeat. */
@@ -68,7 +75,12 @@ public final class VolumeIds {
             return;
         }
         sawForeign = true;
-        LOG.warn("A volume server reported volume {}, which is above the highest allocated id ({}): the master" + " state is older than the volumes, or the volumes belong to another cluster. New ids start above {}", id, before, id + JUMP_IDS);
+        LOG.warn(
+                "A volume server reported volume {}, which is above the highest allocated id ({}): the master"
+                        + " state is older than the volumes, or the volumes belong to another cluster. New ids start above {}",
+                id,
+                before,
+                id + JUMP_IDS);
         skip(id);
     }
 

@@ -30,6 +30,7 @@ public final class AdminLocks {
     private static final int MAX_TEXT_CHARS = 1024;
     /** The upper 32 bits of a token stay the same until another client acquires the lock. */
     private static final int HOLD_SHIFT = 32;
+
     private static final long HOLDS = 1L << 31;
     private static final long RENEWALS = 1L << HOLD_SHIFT;
 
@@ -76,6 +77,7 @@ public final class AdminLocks {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final LongSupplier term;
+
     @GuardedBy("this")
     private final Map<String, Lease> leases = new HashMap<>();
 
@@ -98,7 +100,8 @@ public final class AdminLocks {
      * @param previousToken the token of the last lease, sent along with its timestamp; 0 on the first request
      * @throws IllegalArgumentException if the name is too long
      */
-    public synchronized Outcome lease(String name, String client, String message, long previousToken, long previousSince) {
+    public synchronized Outcome lease(
+            String name, String client, String message, long previousToken, long previousSince) {
         checkName(name);
         Proof previous = new Proof(previousToken, previousSince);
         // An expired lease is kept until another client requests the lock.
@@ -111,20 +114,25 @@ public final class AdminLocks {
             if (leases.size() >= MAX_LOCKS) return new Outcome.TooMany(leases.size());
         }
         long hold = own.map(lease -> lease.current.token >>> HOLD_SHIFT).orElseGet(() -> random.nextLong(1, HOLDS));
-        Proof current = new Proof(
-                hold << HOLD_SHIFT | random.nextLong(RENEWALS), EpochNanos.now(clock));
-        leases.put(name, new Lease(current, previous, ticker.nanos(), term.getAsLong(), truncate(client), truncate(message)));
+        Proof current = new Proof(hold << HOLD_SHIFT | random.nextLong(RENEWALS), EpochNanos.now(clock));
+        leases.put(
+                name,
+                new Lease(current, previous, ticker.nanos(), term.getAsLong(), truncate(client), truncate(message)));
         return new Outcome.Leased(current.token, current.sinceEpochNanos);
     }
 
     /** Releases a lock. Does nothing if the token and timestamp do not match the lease. */
     public synchronized void release(String name, long token, long since) {
-        validLease(name).filter(lease -> matches(lease, new Proof(token, since))).ifPresent(_ -> leases.remove(name));
+        validLease(name)
+                .filter(lease -> matches(lease, new Proof(token, since)))
+                .ifPresent(_ -> leases.remove(name));
     }
 
     /** Returns whether the given lease is the lock's current or previous lease and the lock has not expired. */
     public synchronized boolean isHeld(String name, Outcome.Leased lease) {
-        return validLease(name).filter(valid -> matches(valid, new Proof(lease.token, lease.sinceEpochNanos))).isPresent();
+        return validLease(name)
+                .filter(valid -> matches(valid, new Proof(lease.token, lease.sinceEpochNanos)))
+                .isPresent();
     }
 
     /** Returns the holder of a lock, or empty if it is free. */
@@ -134,7 +142,10 @@ public final class AdminLocks {
 
     /** Returns the holders of all locks, sorted by lock name. */
     public synchronized List<Holder> holders() {
-        return leases.keySet().stream().sorted().flatMap(name -> holder(name).stream()).toList();
+        return leases.keySet().stream()
+                .sorted()
+                .flatMap(name -> holder(name).stream())
+                .toList();
     }
 
     /** Returns the clients that currently hold a lock. */

@@ -39,17 +39,33 @@ public final class MasterMetrics {
     public MasterMetrics(PrometheusRegistry registry, Instant start) {
         this.registry = registry;
         heartbeats = plainCounter("received_heartbeats", "heartbeats received, by type");
-        Counter creations = Counter.builder().name(PREFIX + "volume_creation_total").help("volume creations by result")
-                .labelNames("result").withoutExemplars().register(registry);
+        Counter creations = Counter.builder()
+                .name(PREFIX + "volume_creation_total")
+                .help("volume creations by result")
+                .labelNames("result")
+                .withoutExemplars()
+                .register(registry);
         created = creations.labelValues("success");
         failedCreations = creations.labelValues("failure");
-        slowClients = plainCounter("broadcast_to_full", "streams closed because the client was too slow").series(Labels.EMPTY);
-        failedAssignments = plainCounter("pick_for_write_error", "assignments that found no writable volume").series(Labels.EMPTY);
-        Gauge.builder().name(PREFIX + "start_time_seconds").help("start time of this master in seconds since the epoch").withoutExemplars().register(registry)
+        slowClients = plainCounter("broadcast_to_full", "streams closed because the client was too slow")
+                .series(Labels.EMPTY);
+        failedAssignments = plainCounter("pick_for_write_error", "assignments that found no writable volume")
+                .series(Labels.EMPTY);
+        Gauge.builder()
+                .name(PREFIX + "start_time_seconds")
+                .help("start time of this master in seconds since the epoch")
+                .withoutExemplars()
+                .register(registry)
                 .set(start.getEpochSecond() + start.getNano() / NANOS_PER_SECOND);
-        Gauge.builder().name("SeaweedFS_build_info").help("version and platform").withoutExemplars()
-                .labelNames("version", "commit", "sizelimit", "goos", "goarch").register(registry)
-                .labelValues(KelpVersion.PROTOCOL, "kelp-" + KelpVersion.RELEASE, KelpVersion.SIZE_LIMIT, "linux", "jvm").set(1);
+        Gauge.builder()
+                .name("SeaweedFS_build_info")
+                .help("version and platform")
+                .withoutExemplars()
+                .labelNames("version", "commit", "sizelimit", "goos", "goarch")
+                .register(registry)
+                .labelValues(
+                        KelpVersion.PROTOCOL, "kelp-" + KelpVersion.RELEASE, KelpVersion.SIZE_LIMIT, "linux", "jvm")
+                .set(1);
     }
 
     private PlainCounter plainCounter(String name, String help) {
@@ -60,14 +76,18 @@ public final class MasterMetrics {
 
     /** Registers gauges that sample leadership and volume layouts on every scrape. */
     public void watch(BooleanSupplier isLeader, Supplier<List<LayoutUse>> layouts) {
-        GaugeWithCallback.builder().name(PREFIX + "is_leader").help("1 if this master is the leader")
-                .callback(gauge -> gauge.call(isLeader.getAsBoolean() ? 1 : 0)).register(registry);
+        GaugeWithCallback.builder()
+                .name(PREFIX + "is_leader")
+                .help("1 if this master is the leader")
+                .callback(gauge -> gauge.call(isLeader.getAsBoolean() ? 1 : 0))
+                .register(registry);
         // One collector for all three, because scanning the volumes of a large cluster is slow.
         MultiCollector layoutCollector = () -> {
             List<LayoutUse> now = layouts.get();
             return new MetricSnapshots(
                     perLayout("volume_layout_writable", "writable volumes", now, LayoutUse::writable),
-                    perLayout("volume_layout_crowded", "writable volumes that are nearly full", now, LayoutUse::crowded),
+                    perLayout(
+                            "volume_layout_crowded", "writable volumes that are nearly full", now, LayoutUse::crowded),
                     perLayout("under_replicated_volumes", "under-replicated volumes", now, LayoutUse::underReplicated));
         };
         registry.register(layoutCollector);
@@ -75,25 +95,43 @@ public final class MasterMetrics {
 
     /** Registers a gauge with one series per client that holds a lock. */
     public void watchLocks(Supplier<? extends Collection<String>> clients) {
-        GaugeWithCallback.builder().name(PREFIX + "admin_lock").help("1 for each client that holds a lock").labelNames("client")
-                .callback(gauge -> clients.get().forEach(client -> gauge.call(1, client))).register(registry);
+        GaugeWithCallback.builder()
+                .name(PREFIX + "admin_lock")
+                .help("1 for each client that holds a lock")
+                .labelNames("client")
+                .callback(gauge -> clients.get().forEach(client -> gauge.call(1, client)))
+                .register(registry);
     }
 
     /** Registers a gauge for volumes that are under-replicated, over-replicated or have conflicting replicas. */
     public void watchDefects(Supplier<List<VolumeView>> volumes) {
-        GaugeWithCallback.builder().name(PREFIX + "replica_placement_mismatch").help("1 for each under- or over-replicated volume")
+        GaugeWithCallback.builder()
+                .name(PREFIX + "replica_placement_mismatch")
+                .help("1 for each under- or over-replicated volume")
                 .labelNames("collection", "id")
-                .callback(gauge -> volumes.get().forEach(volume ->
-                        gauge.call(1, volume.key().collection().text(), volume.id().toString())))
+                .callback(gauge -> volumes.get()
+                        .forEach(volume -> gauge.call(
+                                1, volume.key().collection().text(), volume.id().toString())))
                 .register(registry);
     }
 
-    private static MetricSnapshot perLayout(String name, String help, List<LayoutUse> layouts, ToIntFunction<LayoutUse> value) {
-        GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(PREFIX + name).help(help);
+    private static MetricSnapshot perLayout(
+            String name, String help, List<LayoutUse> layouts, ToIntFunction<LayoutUse> value) {
+        GaugeSnapshot.Builder gauge =
+                GaugeSnapshot.builder().name(PREFIX + name).help(help);
         for (LayoutUse layout : layouts) {
-            gauge.dataPoint(GaugeDataPointSnapshot.builder().value(value.applyAsInt(layout)).labels(Labels.of(
-                    "collection", layout.key().collection().text(), "disk", layout.key().diskType().readable(),
-                    "rp", layout.key().replication().toString(), "ttl", layout.key().ttl().toString())).build());
+            gauge.dataPoint(GaugeDataPointSnapshot.builder()
+                    .value(value.applyAsInt(layout))
+                    .labels(Labels.of(
+                            "collection",
+                            layout.key().collection().text(),
+                            "disk",
+                            layout.key().diskType().readable(),
+                            "rp",
+                            layout.key().replication().toString(),
+                            "ttl",
+                            layout.key().ttl().toString()))
+                    .build());
         }
         return gauge.build();
     }

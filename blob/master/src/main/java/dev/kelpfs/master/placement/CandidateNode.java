@@ -8,7 +8,12 @@ package dev.kelpfs.master.placement;
  * @param freeSlots number of additional volumes it can hold; may be negative
  * @param unavailability why it currently accepts no volumes, even with free slots
  */
-public record CandidateNode(String nodeId, String dataCenter, String rack, String host, long freeSlots,
+public record CandidateNode(
+        String nodeId,
+        String dataCenter,
+        String rack,
+        String host,
+        long freeSlots,
         UnavailabilityReason unavailability) {
     /** Creates an available candidate. */
     public CandidateNode(String nodeId, String dataCenter, String rack, String host, long freeSlots) {

@@ -12,12 +12,21 @@ import dev.kelpfs.core.ReplicaPlacement;
  * @param avoided id of a server to exclude from placement
  */
 public record PlacementConstraints(
-        ReplicaPlacement replication, DiskType diskType, String dataCenter, String rack, String dataNode, String avoided) {
+        ReplicaPlacement replication,
+        DiskType diskType,
+        String dataCenter,
+        String rack,
+        String dataNode,
+        String avoided) {
     @Override
     public boolean equals(Object other) {
         return other instanceof PlacementConstraints that
-                && replication.equals(that.replication) && diskType.equals(that.diskType) && dataCenter.equals(that.dataCenter)
-                && rack.equals(that.rack) && dataNode.equals(that.dataNode) && avoided.equals(that.avoided);
+                && replication.equals(that.replication)
+                && diskType.equals(that.diskType)
+                && dataCenter.equals(that.dataCenter)
+                && rack.equals(that.rack)
+                && dataNode.equals(that.dataNode)
+                && avoided.equals(that.avoided);
     }
 
     @Override
@@ -26,7 +35,8 @@ public record PlacementConstraints(
     }
 
     /** Creates constraints that exclude no server. */
-    public PlacementConstraints(ReplicaPlacement replication, DiskType diskType, String dataCenter, String rack, String dataNode) {
+    public PlacementConstraints(
+            ReplicaPlacement replication, DiskType diskType, String dataCenter, String rack, String dataNode) {
         this(replication, diskType, dataCenter, rack, dataNode, "");
     }
 

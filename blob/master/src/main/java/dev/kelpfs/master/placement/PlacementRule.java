@@ -24,11 +24,18 @@ public final class PlacementRule {
      *
      * @param known all connected servers, including those without free slots, which are used in the failure message
      */
-    public static PlacementResult choose(List<CandidateNode> known, PlacementConstraints constraints, RandomGenerator random) {
+    public static PlacementResult choose(
+            List<CandidateNode> known, PlacementConstraints constraints, RandomGenerator random) {
         if (!constraints.avoided().isEmpty()) {
-            List<CandidateNode> others = known.stream().filter(candidate -> !candidate.nodeId().equals(constraints.avoided())).toList();
-            PlacementConstraints withoutExclusion = new PlacementConstraints(constraints.replication(), constraints.diskType(),
-                    constraints.dataCenter(), constraints.rack(), constraints.dataNode());
+            List<CandidateNode> others = known.stream()
+                    .filter(candidate -> !candidate.nodeId().equals(constraints.avoided()))
+                    .toList();
+            PlacementConstraints withoutExclusion = new PlacementConstraints(
+                    constraints.replication(),
+                    constraints.diskType(),
+                    constraints.dataCenter(),
+                    constraints.rack(),
+                    constraints.dataNode());
             return choose(others, withoutExclusion, random);
         }
         Tree tree = new Tree(known.stream().filter(CandidateNode::isAvailable).toList());
@@ -37,20 +44,29 @@ public final class PlacementRule {
 
         DataCenter mainCenter = WeightedSampler.one(centersOf(mains, tree), DataCenter::freeSlots, random);
         Rack mainRack = WeightedSampler.one(
-                mains.stream().filter(rack -> rack.dataCenter.equals(mainCenter.name)).toList(), Rack::freeSlots, random);
-        CandidateNode main = WeightedSampler.one(mainRack.candidates.stream().filter(constraints::admits).toList(),
-                CandidateNode::freeSlots, random);
+                mains.stream()
+                        .filter(rack -> rack.dataCenter.equals(mainCenter.name))
+                        .toList(),
+                Rack::freeSlots,
+                random);
+        CandidateNode main = WeightedSampler.one(
+                mainRack.candidates.stream().filter(constraints::admits).toList(), CandidateNode::freeSlots, random);
 
         List<CandidateNode> chosen = new ArrayList<>();
         chosen.add(main);
         ReplicaPlacement replication = constraints.replication();
         addFromRack(mainRack, replication.otherServers(), chosen, random);
-        List<Rack> otherRacks = mainCenter.racks.values().stream().filter(rack -> rack != mainRack).toList();
+        List<Rack> otherRacks = mainCenter.racks.values().stream()
+                .filter(rack -> rack != mainRack)
+                .toList();
         for (Rack rack : WeightedSampler.sample(otherRacks, replication.otherRacks(), Rack::freeSlots, random)) {
             chosen.add(WeightedSampler.one(rack.candidates, CandidateNode::freeSlots, random));
         }
-        List<DataCenter> otherCenters = tree.centers.values().stream().filter(center -> center != mainCenter).toList();
-        for (DataCenter center : WeightedSampler.sample(otherCenters, replication.otherDataCenters(), DataCenter::freeSlots, random)) {
+        List<DataCenter> otherCenters = tree.centers.values().stream()
+                .filter(center -> center != mainCenter)
+                .toList();
+        for (DataCenter center :
+                WeightedSampler.sample(otherCenters, replication.otherDataCenters(), DataCenter::freeSlots, random)) {
             chosen.add(WeightedSampler.one(center.candidates(), CandidateNode::freeSlots, random));
         }
         return new PlacementResult.Chosen(chosen);
@@ -60,9 +76,11 @@ public final class PlacementRule {
      * Checks whether the known servers could satisfy the constraints if they were all empty. If not, the result carries
      * the reason.
      */
-    public static PlacementResult possible(List<CandidateNode> known, PlacementConstraints constraints, RandomGenerator random) {
+    public static PlacementResult possible(
+            List<CandidateNode> known, PlacementConstraints constraints, RandomGenerator random) {
         List<CandidateNode> emptied = known.stream()
-                .map(candidate -> new CandidateNode(candidate.nodeId(), candidate.dataCenter(), candidate.rack(), candidate.host(), 1))
+                .map(candidate -> new CandidateNode(
+                        candidate.nodeId(), candidate.dataCenter(), candidate.rack(), candidate.host(), 1))
                 .toList();
         return choose(emptied, constraints, random);
     }
@@ -74,15 +92,25 @@ public final class PlacementRule {
 
     private static void addFromRack(Rack rack, int count, List<CandidateNode> chosen, RandomGenerator random) {
         for (int i = 0; i < count; i++) {
-            Set<String> usedHosts = chosen.stream().map(CandidateNode::host).collect(Collectors.toCollection(HashSet::new));
-            List<CandidateNode> remaining = rack.candidates.stream().filter(candidate -> !chosen.contains(candidate)).toList();
-            List<CandidateNode> onOtherHosts = remaining.stream().filter(candidate -> !usedHosts.contains(candidate.host())).toList();
-            chosen.add(WeightedSampler.one(onOtherHosts.isEmpty() ? remaining : onOtherHosts, CandidateNode::freeSlots, random));
+            Set<String> usedHosts =
+                    chosen.stream().map(CandidateNode::host).collect(Collectors.toCollection(HashSet::new));
+            List<CandidateNode> remaining = rack.candidates.stream()
+                    .filter(candidate -> !chosen.contains(candidate))
+                    .toList();
+            List<CandidateNode> onOtherHosts = remaining.stream()
+                    .filter(candidate -> !usedHosts.contains(candidate.host()))
+                    .toList();
+            chosen.add(WeightedSampler.one(
+                    onOtherHosts.isEmpty() ? remaining : onOtherHosts, CandidateNode::freeSlots, random));
         }
     }
 
     private static List<DataCenter> centersOf(List<Rack> racks, Tree tree) {
-        return racks.stream().map(rack -> rack.dataCenter).distinct().map(name -> tree.centers.get(name)).toList();
+        return racks.stream()
+                .map(rack -> rack.dataCenter)
+                .distinct()
+                .map(name -> tree.centers.get(name))
+                .toList();
     }
 
     private static final class Rack {
@@ -111,7 +139,9 @@ public final class PlacementRule {
         }
 
         List<CandidateNode> candidates() {
-            return racks.values().stream().flatMap(rack -> rack.candidates.stream()).toList();
+            return racks.values().stream()
+                    .flatMap(rack -> rack.candidates.stream())
+                    .toList();
         }
     }
 
@@ -121,15 +151,19 @@ public final class PlacementRule {
         Tree(Collection<CandidateNode> candidates) {
             for (CandidateNode candidate : candidates) {
                 centers.computeIfAbsent(candidate.dataCenter(), DataCenter::new)
-                        .racks.computeIfAbsent(candidate.rack(), name -> new Rack(candidate.dataCenter()))
-                        .candidates.add(candidate);
+                        .racks
+                        .computeIfAbsent(candidate.rack(), name -> new Rack(candidate.dataCenter()))
+                        .candidates
+                        .add(candidate);
             }
         }
 
         /** Returns the racks that can hold the main replica and leave suitable servers for all other replicas. */
         List<Rack> mainRacks(PlacementConstraints constraints) {
-            return centers.values().stream().flatMap(center -> center.racks.values().stream())
-                    .filter(rack -> canHoldMain(rack, constraints)).toList();
+            return centers.values().stream()
+                    .flatMap(center -> center.racks.values().stream())
+                    .filter(rack -> canHoldMain(rack, constraints))
+                    .toList();
         }
 
         private boolean canHoldMain(Rack rack, PlacementConstraints constraints) {
@@ -137,7 +171,8 @@ public final class PlacementRule {
             DataCenter center = centers.get(rack.dataCenter);
             return rack.candidates.stream().anyMatch(constraints::admits)
                     && rack.candidates.size() > replication.otherServers()
-                    && center != null && center.racks.size() > replication.otherRacks()
+                    && center != null
+                    && center.racks.size() > replication.otherRacks()
                     && centers.size() > replication.otherDataCenters();
         }
     }

@@ -25,6 +25,7 @@ public final class EarlyPings {
      * election.
      */
     private static final int MAX_SERVERS = 10;
+
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
     /** Results older than this are stale. */
     private static final Duration RESULT_TTL = Duration.ofSeconds(2);
@@ -71,8 +72,11 @@ public final class EarlyPings {
         results.clear();
         registeredUp(log).stream().limit(MAX_SERVERS).forEach(node -> {
             try {
-                results.put(node.getId(), new Result(
-                        ticker.nanos(), CompletableFuture.runAsync(() -> servers.ping(address(node), PING_TIMEOUT), threads)));
+                results.put(
+                        node.getId(),
+                        new Result(
+                                ticker.nanos(),
+                                CompletableFuture.runAsync(() -> servers.ping(address(node), PING_TIMEOUT), threads)));
             } catch (RejectedExecutionException stopping) {
                 // Shutting down: no thread will wait for the remaining pings.
             }
@@ -81,7 +85,8 @@ public final class EarlyPings {
 
     /** Returns the servers that the registry lists as up, in a stable order. */
     static List<RegisteredNode> registeredUp(StateLog log) {
-        return log.read(state -> state.registry().nodes().stream().filter(RegisteredNode::getUp).toList());
+        return log.read(state ->
+                state.registry().nodes().stream().filter(RegisteredNode::getUp).toList());
     }
 
     /**

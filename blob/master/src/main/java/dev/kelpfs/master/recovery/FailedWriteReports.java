@@ -3,9 +3,9 @@ package dev.kelpfs.master.recovery;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.topology.SuspectNode;
+import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import dev.kelpfs.rpc.ConnectFailures;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -32,6 +32,7 @@ public final class FailedWriteReports implements AutoCloseable {
     /** Guarded by its own monitor. */
     @GuardedBy("rateLimit")
     private final PingRateLimit rateLimit = new PingRateLimit(MAX_CONCURRENT, MIN_INTERVAL);
+
     private volatile boolean closed;
 
     /**
@@ -39,7 +40,8 @@ public final class FailedWriteReports implements AutoCloseable {
      *
      * @param threads must tolerate many blocked tasks; owned by the caller
      */
-    public FailedWriteReports(LiveTopology topology, VolumeServerCalls servers, Ticker ticker, ExecutorService threads) {
+    public FailedWriteReports(
+            LiveTopology topology, VolumeServerCalls servers, Ticker ticker, ExecutorService threads) {
         this.topology = topology;
         this.servers = servers;
         this.ticker = ticker;
@@ -66,9 +68,15 @@ public final class FailedWriteReports implements AutoCloseable {
         try {
             ServerAddress address = VolumeServerCalls.address(suspect.location());
             // The first failure may come from a stale connection. The second ping opens a new one.
-            if (refusesConnections(address) && refusesConnections(address) && !closed
-                    && topology.removeSuspect(suspect, "a client reported a failed write and the server refuses connections")) {
-                LOG.warn("Removed volume server {}: a client reported a failed write and the server refuses" + " connections", address);
+            if (refusesConnections(address)
+                    && refusesConnections(address)
+                    && !closed
+                    && topology.removeSuspect(
+                            suspect, "a client reported a failed write and the server refuses connections")) {
+                LOG.warn(
+                        "Removed volume server {}: a client reported a failed write and the server refuses"
+                                + " connections",
+                        address);
             }
         } catch (IllegalArgumentException invalidAddress) {
             LOG.warn("Cannot ping volume server {}: {}", suspect.location().nodeId(), invalidAddress.getMessage());

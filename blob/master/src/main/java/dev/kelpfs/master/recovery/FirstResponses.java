@@ -16,8 +16,10 @@ final class FirstResponses {
     private final int expected;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
+
     @GuardedBy("lock")
     private final Set<String> responses = new HashSet<>();
+
     @GuardedBy("lock")
     private boolean hasReachable;
 
@@ -52,9 +54,11 @@ final class FirstResponses {
         lock.lockInterruptibly();
         try {
             long remainingNanos = timeout.toNanos();
-            while (!hasReachable && responses.size() < expected && remainingNanos > 0) remainingNanos = changed.awaitNanos(remainingNanos);
+            while (!hasReachable && responses.size() < expected && remainingNanos > 0)
+                remainingNanos = changed.awaitNanos(remainingNanos);
             remainingNanos = Math.min(remainingNanos, gracePeriod.toNanos());
-            while (responses.size() < expected && remainingNanos > 0) remainingNanos = changed.awaitNanos(remainingNanos);
+            while (responses.size() < expected && remainingNanos > 0)
+                remainingNanos = changed.awaitNanos(remainingNanos);
         } finally {
             lock.unlock();
         }

@@ -27,9 +27,11 @@ public final class NodeRecovery implements AutoCloseable {
     private static final Duration MAX_ROUND_TIME = PING_INTERVAL.plusSeconds(1);
     /** Kelp servers reconnect immediately, but in a large cluster the reconnects keep them and this master busy. */
     private static final Duration KELP_BASE_TIMEOUT = Duration.ofSeconds(2);
+
     private static final Duration TIMEOUT_PER_SERVER = Duration.ofMillis(30);
     /** SeaweedFS servers take up to 11 s to reconnect, as may any server that responds but is busy. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
     private static final Duration FIRST_RESPONSE_WAIT = Duration.ofMillis(100);
     private static final Duration OTHER_RESPONSES_WAIT = Duration.ofMillis(20);
     /** Writes to a replicated volume go to all its servers, so every response matters. */
@@ -37,6 +39,7 @@ public final class NodeRecovery implements AutoCloseable {
 
     /** Number of servers pinged concurrently. In a large cluster, most have reconnected before their turn comes. */
     private static final int PING_BATCH_SIZE = 50;
+
     private static final Duration PING_BATCH_INTERVAL = Duration.ofMillis(100);
 
     private final StateLog log;
@@ -46,6 +49,7 @@ public final class NodeRecovery implements AutoCloseable {
     private final ExecutorService threads;
     /** Insertion-ordered, because identity-hash order would differ between simulation runs with the same seed. */
     private final Set<Thread> pingThreads = new CopyOnWriteArraySet<>();
+
     private volatile boolean closed;
     /** Confined to the thread that calls {@link #begin}. */
     private FirstResponses firstResponses;
@@ -83,7 +87,8 @@ public final class NodeRecovery implements AutoCloseable {
      */
     public void awaitFirstResponses() {
         try {
-            firstResponses.await(FIRST_RESPONSE_WAIT, topology.hasReplication() ? REPLICATED_RESPONSES_WAIT : OTHER_RESPONSES_WAIT);
+            firstResponses.await(
+                    FIRST_RESPONSE_WAIT, topology.hasReplication() ? REPLICATED_RESPONSES_WAIT : OTHER_RESPONSES_WAIT);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
@@ -104,13 +109,18 @@ public final class NodeRecovery implements AutoCloseable {
             if (!initialDelay.isZero()) ticker.sleep(initialDelay);
             Duration waited = Duration.ZERO;
             long last = ticker.nanos();
-            while (!closed && topology.liveness(node.getId()).filter(liveness -> liveness != NodeLiveness.CONFIRMED).isPresent()) {
+            while (!closed
+                    && topology.liveness(node.getId())
+                            .filter(liveness -> liveness != NodeLiveness.CONFIRMED)
+                            .isPresent()) {
                 String downReason = ping(node, waited, silence);
                 if (downReason.isEmpty()) {
                     responses.add(node.getId(), true);
                 } else {
-                    LOG.info("Volume server {} was up under the previous leader but is now down: {}",
-                            node.getAddress(), downReason);
+                    LOG.info(
+                            "Volume server {} was up under the previous leader but is now down: {}",
+                            node.getAddress(),
+                            downReason);
                     topology.removeUnconfirmed(node.getId(), downReason);
                     return;
                 }
@@ -137,15 +147,21 @@ public final class NodeRecovery implements AutoCloseable {
         try {
             pings.await(node);
             topology.markReachable(node.getId());
-            return since.compareTo(MAX_WAIT) < 0 ? "" : "responds to pings but opened no heartbeat stream within " + MAX_WAIT.toSeconds() + " s";
+            return since.compareTo(MAX_WAIT) < 0
+                    ? ""
+                    : "responds to pings but opened no heartbeat stream within " + MAX_WAIT.toSeconds() + " s";
         } catch (StatusRuntimeException failed) {
             if (isResponse(failed.getStatus())) {
                 topology.markReachable(node.getId());
-                return since.compareTo(MAX_WAIT) < 0 ? "" : "opened no heartbeat stream within " + MAX_WAIT.toSeconds() + " s";
+                return since.compareTo(MAX_WAIT) < 0
+                        ? ""
+                        : "opened no heartbeat stream within " + MAX_WAIT.toSeconds() + " s";
             }
             if (ConnectFailures.isUnconnected(failed.getStatus())) return "connection refused";
             Duration limit = node.getKelp() ? silence : MAX_WAIT;
-            return since.compareTo(limit) < 0 ? "" : "no response: " + failed.getStatus().getCode();
+            return since.compareTo(limit) < 0
+                    ? ""
+                    : "no response: " + failed.getStatus().getCode();
         } catch (IllegalArgumentException invalidAddress) {
             return "invalid address: " + invalidAddress.getMessage();
         }

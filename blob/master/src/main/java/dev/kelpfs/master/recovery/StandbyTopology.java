@@ -38,8 +38,12 @@ public final class StandbyTopology implements AutoCloseable {
         this.settings = settings;
         this.ticker = ticker;
         this.prepared = new LiveTopology(settings, ticker);
-        this.task = new PeriodicTask("standby topology refresh",
-                Thread.ofVirtual().name("kelp-master-standby").factory(), ticker, REFRESH_INTERVAL, this::updateIfFollowing);
+        this.task = new PeriodicTask(
+                "standby topology refresh",
+                Thread.ofVirtual().name("kelp-master-standby").factory(),
+                ticker,
+                REFRESH_INTERVAL,
+                this::updateIfFollowing);
     }
 
     /** Starts tracking the registry. */
@@ -57,7 +61,8 @@ public final class StandbyTopology implements AutoCloseable {
         try {
             Registry.UpNodes now = log.read(state -> state.registry().upNodes());
             Map<String, Long> before = now.registry() == known.registry() ? known.changes() : Map.of();
-            known.changes().keySet().stream().filter(id -> !now.changes().containsKey(id))
+            known.changes().keySet().stream()
+                    .filter(id -> !now.changes().containsKey(id))
                     .forEach(id -> prepared.removeUnconfirmed(id, "no longer up"));
             now.changes().forEach((id, change) -> {
                 if (!change.equals(before.get(id))) copy(id);
@@ -74,7 +79,9 @@ public final class StandbyTopology implements AutoCloseable {
             Registry registry = state.registry();
             var replicas = List.copyOf(registry.replicas(nodeId));
             var shards = List.copyOf(registry.shards(nodeId));
-            return registry.node(nodeId).<Runnable>map(node -> () -> prepared.putFromRegistry(node, replicas, shards)).orElse(() -> { });
+            return registry.node(nodeId)
+                    .<Runnable>map(node -> () -> prepared.putFromRegistry(node, replicas, shards))
+                    .orElse(() -> {});
         });
         put.run();
         // Virtual threads are not preempted, so yield explicitly.

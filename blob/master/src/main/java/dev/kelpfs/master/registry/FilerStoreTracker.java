@@ -78,13 +78,18 @@ public final class FilerStoreTracker {
         known.forEach((key, filer) -> {
             if (served.containsKey(key) || removed.contains(key)) return;
             if (filer.getAwaySinceEpochSeconds() != 0 || (!gracePeriodOver && !seen.contains(key))) return;
-            change.addFilers(filer.toBuilder().setAwaySinceEpochSeconds(clock.instant().getEpochSecond()));
+            change.addFilers(
+                    filer.toBuilder().setAwaySinceEpochSeconds(clock.instant().getEpochSecond()));
         });
         if (change.getFilersCount() > 0) proposed = log.propose(StateCommands.changeRegistry(change.build()));
     }
 
     private static void warnLimitReached(RegisteredFiler filer, int known) {
-        LOG.warn("Filer {} will not be tracked while offline because {} filers are already tracked;" + " check cluster.ps and remove retired filers with cluster.forget -filer=<host:port>", describe(filer), known);
+        LOG.warn(
+                "Filer {} will not be tracked while offline because {} filers are already tracked;"
+                        + " check cluster.ps and remove retired filers with cluster.forget -filer=<host:port>",
+                describe(filer),
+                known);
     }
 
     /** Returns all metadata stores ever served, except those removed by an operator. */
@@ -97,7 +102,11 @@ public final class FilerStoreTracker {
         List<KnownNames> all = new ArrayList<>();
         known.forEach((key, filer) -> {
             boolean isServed = served.containsKey(key);
-            all.add(KnownNames.newBuilder().setFiler(filer).setServed(isServed).setHasCopy(!isServed && hasReplica(filer, now)).build());
+            all.add(KnownNames.newBuilder()
+                    .setFiler(filer)
+                    .setServed(isServed)
+                    .setHasCopy(!isServed && hasReplica(filer, now))
+                    .build());
         });
         return all;
     }
@@ -107,7 +116,10 @@ public final class FilerStoreTracker {
      * group.
      */
     public List<String> unserved() {
-        return list().stream().filter(store -> !store.getServed() && !store.getHasCopy()).map(store -> describe(store.getFiler())).toList();
+        return list().stream()
+                .filter(store -> !store.getServed() && !store.getHasCopy())
+                .map(store -> describe(store.getFiler()))
+                .toList();
     }
 
     /**
@@ -123,10 +135,15 @@ public final class FilerStoreTracker {
             awaitProposed();
             matching = matching(filer);
         }
-        if (matching.isEmpty()) throw new IOException("unknown filer " + filer + "; run cluster.ps to list offline filers");
-        List<RegisteredFiler> offline = matching.stream().filter(store -> !store.getServed()).map(KnownNames::getFiler).toList();
+        if (matching.isEmpty())
+            throw new IOException("unknown filer " + filer + "; run cluster.ps to list offline filers");
+        List<RegisteredFiler> offline = matching.stream()
+                .filter(store -> !store.getServed())
+                .map(KnownNames::getFiler)
+                .toList();
         if (offline.isEmpty()) {
-            throw new IOException("filer " + filer + " is connected; stop it first",
+            throw new IOException(
+                    "filer " + filer + " is connected; stop it first",
                     ErrorCode.STILL_CONNECTED.asException(Status.FAILED_PRECONDITION));
         }
         List<String> keys = offline.stream().map(FilerRegistry::key).toList();
@@ -134,7 +151,10 @@ public final class FilerStoreTracker {
         synchronized (this) {
             removed.addAll(keys);
             removal = log.propose(StateCommands.changeRegistry(ChangeRegistry.newBuilder()
-                    .addAllFilers(offline.stream().map(store -> store.toBuilder().setForgotten(true).build()).toList()).build()));
+                    .addAllFilers(offline.stream()
+                            .map(store -> store.toBuilder().setForgotten(true).build())
+                            .toList())
+                    .build()));
         }
         try {
             removal.get();
@@ -177,15 +197,20 @@ public final class FilerStoreTracker {
         Map<String, List<RegisteredFiler>> served = new LinkedHashMap<>();
         for (ClusterMembers.Filer each : connected.get()) {
             RegisteredFiler filer = RegisteredFiler.newBuilder()
-                    .setStore(each.store()).setGroup(each.group()).setAddress(each.address()).build();
-            served.computeIfAbsent(FilerRegistry.key(filer), store -> new ArrayList<>()).add(filer);
+                    .setStore(each.store())
+                    .setGroup(each.group())
+                    .setAddress(each.address())
+                    .build();
+            served.computeIfAbsent(FilerRegistry.key(filer), store -> new ArrayList<>())
+                    .add(filer);
         }
         return served;
     }
 
     /** Filers in a group replicate each other's metadata. Kelp filers without a group are standalone. */
     private static boolean hasReplica(RegisteredFiler offline, List<ClusterMembers.Filer> connected) {
-        return !offline.getGroup().isEmpty() && connected.stream().anyMatch(filer -> filer.group().equals(offline.getGroup()));
+        return !offline.getGroup().isEmpty()
+                && connected.stream().anyMatch(filer -> filer.group().equals(offline.getGroup()));
     }
 
     private static boolean matches(RegisteredFiler known, String filer) {

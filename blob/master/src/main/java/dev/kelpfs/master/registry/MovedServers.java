@@ -38,7 +38,8 @@ public final class MovedServers {
     public void check() {
         if (!last.isDone()) return;
         List<RegisteredNode> down = log.read(state -> state.registry().nodes().stream()
-                .filter(node -> !node.getUp() && node.getDirectoryIdsCount() > 0).toList());
+                .filter(node -> !node.getUp() && node.getDirectoryIdsCount() > 0)
+                .toList());
         if (down.isEmpty()) return;
         Map<String, String> holders = topology.directoryHolders();
         for (RegisteredNode node : down) {
@@ -51,24 +52,36 @@ public final class MovedServers {
 
     private void forget(RegisteredNode node, String successor) {
         long now = clock.instant().getEpochSecond();
-        List<MissingVolume> missing = log.read(state -> volumes(state.registry(), node.getId(), successor, now)).stream()
-                .filter(topology::isMissed).toList();
+        List<MissingVolume> missing =
+                log.read(state -> volumes(state.registry(), node.getId(), successor, now)).stream()
+                        .filter(topology::isMissed)
+                        .toList();
         LOG.info("Volume server {} rejoined as {}; removing its old entry", node.getId(), successor);
         // The log preserves this order. The next check retries any failure.
-        StateCommands.splitRegistryChange(ChangeRegistry.newBuilder().addAllMissing(missing).build()).forEach(log::propose);
+        StateCommands.splitRegistryChange(
+                        ChangeRegistry.newBuilder().addAllMissing(missing).build())
+                .forEach(log::propose);
         last = log.propose(StateCommands.forget(node.getId()));
     }
 
     /** Returns all of the server's volumes as missing-volume records for its successor. */
     private static List<MissingVolume> volumes(Registry registry, String nodeId, String successor, long now) {
         return Stream.of(
-                registry.replicas(nodeId).stream().map(replica -> MissingVolume.newBuilder()
-                        .setVolumeId(replica.getVolumeId()).setCollection(replica.getCollection())
-                        .setReplicaPlacement(replica.getReplicaPlacement()).setTtl(replica.getTtl())),
-                registry.shards(nodeId).stream().map(shards -> MissingVolume.newBuilder()
-                        .setVolumeId(shards.getVolumeId()).setCollection(shards.getCollection()).setShardBits(shards.getShardBits())),
-                registry.missing(nodeId).stream().map(MissingVolume::toBuilder))
+                        registry.replicas(nodeId).stream()
+                                .map(replica -> MissingVolume.newBuilder()
+                                        .setVolumeId(replica.getVolumeId())
+                                        .setCollection(replica.getCollection())
+                                        .setReplicaPlacement(replica.getReplicaPlacement())
+                                        .setTtl(replica.getTtl())),
+                        registry.shards(nodeId).stream()
+                                .map(shards -> MissingVolume.newBuilder()
+                                        .setVolumeId(shards.getVolumeId())
+                                        .setCollection(shards.getCollection())
+                                        .setShardBits(shards.getShardBits())),
+                        registry.missing(nodeId).stream().map(MissingVolume::toBuilder))
                 .flatMap(each -> each)
-                .map(volume -> volume.setNodeId(successor).setSinceEpochSeconds(now).build()).toList();
+                .map(volume ->
+                        volume.setNodeId(successor).setSinceEpochSeconds(now).build())
+                .toList();
     }
 }

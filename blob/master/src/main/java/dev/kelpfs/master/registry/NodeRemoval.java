@@ -34,7 +34,8 @@ public final class NodeRemoval {
     private final VolumeServerCalls servers;
     private final RegistryUpdater registryUpdater;
 
-    public NodeRemoval(StateLog log, LiveTopology topology, VolumeServerCalls servers, RegistryUpdater registryUpdater) {
+    public NodeRemoval(
+            StateLog log, LiveTopology topology, VolumeServerCalls servers, RegistryUpdater registryUpdater) {
         this.log = log;
         this.topology = topology;
         this.servers = servers;
@@ -53,7 +54,8 @@ public final class NodeRemoval {
     public int forget(String url, boolean force) throws IOException, InterruptedException {
         RegisteredNode node = registered(url);
         if (topology.location(node.getId()).isPresent()) {
-            throw new IOException("volume server " + url + " is connected; stop it first and retry once cluster.ps shows it as down");
+            throw new IOException(
+                    "volume server " + url + " is connected; stop it first and retry once cluster.ps shows it as down");
         }
         if (!force) checkSafeToForget(node);
         int volumes = log.read(state -> state.registry().volumes(node.getId()));
@@ -61,7 +63,8 @@ public final class NodeRemoval {
         // The server may have just reconnected.
         registryUpdater.compare(node.getId());
         if (log.read(state -> state.registry().node(node.getId())).isPresent()) {
-            throw new IOException("volume server " + url + " was not removed: it reconnected or is not yet marked down;" + " retry if cluster.ps shows it as down");
+            throw new IOException("volume server " + url + " was not removed: it reconnected or is not yet marked down;"
+                    + " retry if cluster.ps shows it as down");
         }
         return volumes;
     }
@@ -79,9 +82,11 @@ public final class NodeRemoval {
         boolean isConnected = topology.location(node.getId()).isPresent();
         // A volume dropped before it is recorded as missing would immediately be marked missing again.
         if (isConnected && !(topology.hasCompleteShards(node.getId()) && registryUpdater.isCurrent(node.getId()))) {
-            throw new IOException("volume server " + url + " has just connected and its missing volumes are not known yet; retry in ten seconds");
+            throw new IOException("volume server " + url
+                    + " has just connected and its missing volumes are not known yet; retry in ten seconds");
         }
-        List<MissingVolume> missing = log.read(state -> List.copyOf(state.registry().missing(node.getId())));
+        List<MissingVolume> missing =
+                log.read(state -> List.copyOf(state.registry().missing(node.getId())));
         ChangeRegistry.Builder change = ChangeRegistry.newBuilder();
         missing.forEach(volume -> change.addMissing(volume.toBuilder().clearSinceEpochSeconds()));
         for (MasterCommand part : StateCommands.splitRegistryChange(change.build())) commit(part);
@@ -89,8 +94,9 @@ public final class NodeRemoval {
     }
 
     private RegisteredNode registered(String url) throws IOException {
-        return log.read(state -> find(state.registry(), url)).orElseThrow(() -> new IOException(
-                "unknown volume server " + url + "; run cluster.ps to list servers that are down"));
+        return log.read(state -> find(state.registry(), url))
+                .orElseThrow(() -> new IOException(
+                        "unknown volume server " + url + "; run cluster.ps to list servers that are down"));
     }
 
     private void commit(MasterCommand command) throws IOException, InterruptedException {
@@ -104,13 +110,16 @@ public final class NodeRemoval {
 
     private void checkSafeToForget(RegisteredNode node) throws IOException {
         if (responds(node)) {
-            throw new IOException("volume server " + node.getAddress() + " is still responding; stop it or check why it cannot reach a master, or use -force to remove" + " it anyway");
+            throw new IOException("volume server " + node.getAddress()
+                    + " is still responding; stop it or check why it cannot reach a master, or use -force to remove"
+                    + " it anyway");
         }
         List<String> only = log.read(state -> soleReplicas(state.registry(), node.getId()));
         if (only.isEmpty()) return;
         String listed = only.stream().limit(MAX_LISTED_VOLUMES).collect(Collectors.joining(", "));
         String more = only.size() > MAX_LISTED_VOLUMES ? " and " + (only.size() - MAX_LISTED_VOLUMES) + " more" : "";
-        throw new IOException("no live server has volumes " + listed + more + " from volume server " + node.getAddress() + "; restart it or move its directories to another server, or use -force to abandon these volumes");
+        throw new IOException("no live server has volumes " + listed + more + " from volume server " + node.getAddress()
+                + "; restart it or move its directories to another server, or use -force to abandon these volumes");
     }
 
     /**
@@ -118,7 +127,9 @@ public final class NodeRemoval {
      * whose id changed counts as new.
      */
     private static Optional<RegisteredNode> find(Registry registry, String url) {
-        return registry.nodes().stream().filter(node -> node.getAddress().equals(url)).min(Comparator.comparing(RegisteredNode::getUp));
+        return registry.nodes().stream()
+                .filter(node -> node.getAddress().equals(url))
+                .min(Comparator.comparing(RegisteredNode::getUp));
     }
 
     /**
@@ -157,8 +168,11 @@ public final class NodeRemoval {
                 .reduce(0, (one, other) -> one | other);
         int lost = held.getShardBits() & ~elsewhere;
         if (lost == 0) return "";
-        return Integer.toUnsignedString(held.getVolumeId()) + IntStream.range(0, Integer.SIZE)
-                .filter(shard -> (lost >>> shard & 1) == 1).mapToObj(Integer::toString).collect(Collectors.joining(" ", " (shards ", ")"));
+        return Integer.toUnsignedString(held.getVolumeId())
+                + IntStream.range(0, Integer.SIZE)
+                        .filter(shard -> (lost >>> shard & 1) == 1)
+                        .mapToObj(Integer::toString)
+                        .collect(Collectors.joining(" ", " (shards ", ")"));
     }
 
     private boolean responds(RegisteredNode node) {

@@ -46,6 +46,7 @@ public final class RegistryUpdater implements AutoCloseable {
     private static final int NODES_PER_ROUND = 8;
     /** Doubles after each consecutive failure. Starts short because new volumes are not writable until the commit. */
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
+
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
     private static final int MAX_LISTED_VOLUMES = 20;
 
@@ -65,14 +66,17 @@ public final class RegistryUpdater implements AutoCloseable {
     private final LiveTopology topology;
     private final InstantSource clock;
     private final Ticker ticker;
-    private final Thread worker = Thread.ofVirtual().name("kelp-master-registrar").unstarted(this::work);
+    private final Thread worker =
+            Thread.ofVirtual().name("kelp-master-registrar").unstarted(this::work);
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition workAvailable = lock.newCondition();
+
     @GuardedBy("lock")
     private final Set<String> pending = new LinkedHashSet<>();
 
-    public RegistryUpdater(StateLog log, ReportedIds seenIds, LiveTopology topology, InstantSource clock, Ticker ticker) {
+    public RegistryUpdater(
+            StateLog log, ReportedIds seenIds, LiveTopology topology, InstantSource clock, Ticker ticker) {
         this.log = log;
         this.seenIds = seenIds;
         this.topology = topology;
@@ -110,7 +114,11 @@ public final class RegistryUpdater implements AutoCloseable {
 
     /** Rechecks servers with missing volumes, which may have expired or gained replicas elsewhere. */
     public void compareIncompleteServers() {
-        log.read(state -> state.registry().missing().stream().map(MissingVolume::getNodeId).distinct().toList()).forEach(this::compare);
+        log.read(state -> state.registry().missing().stream()
+                        .map(MissingVolume::getNodeId)
+                        .distinct()
+                        .toList())
+                .forEach(this::compare);
     }
 
     /** Returns false if the server has a known but uncommitted change, such as missing volumes. */
@@ -126,12 +134,17 @@ public final class RegistryUpdater implements AutoCloseable {
     public List<String> disconnectedHolders(String collection) {
         List<String> holders = log.read(state -> state.registry().nodes().stream()
                 .map(RegisteredNode::getId)
-                .filter(id -> Stream.concat(replicaCollections(state.registry(), id), shardCollections(state.registry(), id))
+                .filter(id -> Stream.concat(
+                                replicaCollections(state.registry(), id), shardCollections(state.registry(), id))
                         .anyMatch(collection::equals))
                 .toList());
         List<String> incomplete = log.read(state -> state.registry().missing().stream()
-                .filter(missing -> missing.getCollection().equals(collection)).map(MissingVolume::getNodeId).toList());
-        return Stream.concat(holders.stream().filter(id -> topology.location(id).isEmpty()), incomplete.stream()).distinct().toList();
+                .filter(missing -> missing.getCollection().equals(collection))
+                .map(MissingVolume::getNodeId)
+                .toList());
+        return Stream.concat(holders.stream().filter(id -> topology.location(id).isEmpty()), incomplete.stream())
+                .distinct()
+                .toList();
     }
 
     /**
@@ -142,14 +155,27 @@ public final class RegistryUpdater implements AutoCloseable {
         List<String> refusing = topology.unservedBy(volume);
         List<String> missing = log.read(state -> List.copyOf(state.registry().missingOn(volume.bits())));
         List<String> replicaHolders = log.read(state -> Stream.concat(
-                state.registry().holders(volume.bits()).stream(), state.registry().unservedOn(volume.bits()).stream()).toList());
-        List<String> shardHolders = log.read(state -> List.copyOf(state.registry().shardHolders(volume.bits())));
-        List<String> holders = Stream.concat(replicaHolders.stream(), shardHolders.stream()).distinct().toList();
+                        state.registry().holders(volume.bits()).stream(),
+                        state.registry().unservedOn(volume.bits()).stream())
+                .toList());
+        List<String> shardHolders =
+                log.read(state -> List.copyOf(state.registry().shardHolders(volume.bits())));
+        List<String> holders = Stream.concat(replicaHolders.stream(), shardHolders.stream())
+                .distinct()
+                .toList();
         List<String> absent = Stream.concat(
-                holders.stream().filter(id -> topology.location(id).isEmpty()),
-                shardHolders.stream().filter(id -> !topology.hasCompleteShards(id) && !refusing.contains(id))).distinct().toList();
-        List<String> incomplete = Stream.concat(missing.stream(), holders.stream()
-                .filter(id -> !absent.contains(id) && !refusing.contains(id) && !topology.hasDeleted(id, volume))).distinct().toList();
+                        holders.stream().filter(id -> topology.location(id).isEmpty()),
+                        shardHolders.stream().filter(id -> !topology.hasCompleteShards(id) && !refusing.contains(id)))
+                .distinct()
+                .toList();
+        List<String> incomplete = Stream.concat(
+                        missing.stream(),
+                        holders.stream()
+                                .filter(id -> !absent.contains(id)
+                                        && !refusing.contains(id)
+                                        && !topology.hasDeleted(id, volume)))
+                .distinct()
+                .toList();
         return new VolumeLocator.Holders(absent, refusing, incomplete);
     }
 
@@ -165,9 +191,11 @@ public final class RegistryUpdater implements AutoCloseable {
 
     private SortedSet<String> absentCollections(
             BiFunction<Registry, String, Stream<String>> nodeCollections, Predicate<MissingVolume> volumeFilter) {
-        List<String> nodes = log.read(state -> state.registry().nodes().stream().map(RegisteredNode::getId).toList());
+        List<String> nodes = log.read(state ->
+                state.registry().nodes().stream().map(RegisteredNode::getId).toList());
         // Runs outside the state lock, because the topology has its own lock.
-        List<String> absent = nodes.stream().filter(id -> topology.location(id).isEmpty()).toList();
+        List<String> absent =
+                nodes.stream().filter(id -> topology.location(id).isEmpty()).toList();
         return log.read(state -> Stream.concat(
                         absent.stream().flatMap(id -> nodeCollections.apply(state.registry(), id)),
                         state.registry().missing().stream().filter(volumeFilter).map(MissingVolume::getCollection))
@@ -235,10 +263,15 @@ public final class RegistryUpdater implements AutoCloseable {
         // its largest key.
         if (change.getReplicasCount() + change.getShardsCount() > 0 && !seenIds.areCommitted()) return false;
         try {
-            for (MasterCommand part : StateCommands.splitRegistryChange(change.build())) log.propose(part).get();
+            for (MasterCommand part : StateCommands.splitRegistryChange(change.build()))
+                log.propose(part).get();
         } catch (ExecutionException failed) {
-            LOG.warn("Failed to commit {} changed and {} removed replicas to the registry, retrying;" + " new volumes are not writable until this succeeds: {}",
-                    change.getReplicasCount(), change.getRemovedReplicasCount(), String.valueOf(failed.getCause()));
+            LOG.warn(
+                    "Failed to commit {} changed and {} removed replicas to the registry, retrying;"
+                            + " new volumes are not writable until this succeeds: {}",
+                    change.getReplicasCount(),
+                    change.getRemovedReplicasCount(),
+                    String.valueOf(failed.getCause()));
             return false;
         }
         warnAboutMissing(change.getMissingList());
@@ -252,17 +285,28 @@ public final class RegistryUpdater implements AutoCloseable {
     }
 
     private static void warnAboutMissing(List<MissingVolume> changed) {
-        Map<String, List<String>> missing = changed.stream().filter(volume -> volume.getSinceEpochSeconds() > 0)
-                .collect(Collectors.groupingBy(MissingVolume::getNodeId,
-                        Collectors.mapping(volume -> Integer.toUnsignedString(volume.getVolumeId()), Collectors.toList())));
-        missing.forEach((server, volumes) -> LOG.warn("Volume server {} is connected but missing {} volumes that were never deleted: {}{}. If a disk is" + " not mounted, mount it and restart the server",
-                server, volumes.size(), String.join(", ", volumes.subList(0, Math.min(volumes.size(), MAX_LISTED_VOLUMES))),
+        Map<String, List<String>> missing = changed.stream()
+                .filter(volume -> volume.getSinceEpochSeconds() > 0)
+                .collect(Collectors.groupingBy(
+                        MissingVolume::getNodeId,
+                        Collectors.mapping(
+                                volume -> Integer.toUnsignedString(volume.getVolumeId()), Collectors.toList())));
+        missing.forEach((server, volumes) -> LOG.warn(
+                "Volume server {} is connected but missing {} volumes that were never deleted: {}{}. If a disk is"
+                        + " not mounted, mount it and restart the server",
+                server,
+                volumes.size(),
+                String.join(", ", volumes.subList(0, Math.min(volumes.size(), MAX_LISTED_VOLUMES))),
                 volumes.size() > MAX_LISTED_VOLUMES ? ", ..." : ""));
     }
 
     private static boolean isEmpty(ChangeRegistry.Builder change) {
-        return change.getNodesCount() + change.getReplicasCount() + change.getRemovedReplicasCount() + change.getShardsCount()
-                + change.getMissingCount() == 0;
+        return change.getNodesCount()
+                        + change.getReplicasCount()
+                        + change.getRemovedReplicasCount()
+                        + change.getShardsCount()
+                        + change.getMissingCount()
+                == 0;
     }
 
     private void compare(String nodeId, ChangeRegistry.Builder change) {

@@ -10,8 +10,8 @@ import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.plan.RepairPlanner;
 import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.repair.step.Cancellation;
-import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.PlanRunner;
+import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepRunner;
 import dev.kelpfs.repair.step.VolumeDigests;
 import dev.kelpfs.rpc.RpcChannels;
@@ -63,8 +63,12 @@ public final class AutoRepair implements AutoCloseable {
      * @param pauseReason why repair is paused on a suspected network failure; empty if not paused
      */
     public record Cluster(
-            BooleanSupplier isComplete, Supplier<ClusterView> repairable, Supplier<ClusterView> all, Predicate<VolumeId> isAwaited,
-            Function<VolumeId, String> placementDoubt, Supplier<Optional<String>> pauseReason) {}
+            BooleanSupplier isComplete,
+            Supplier<ClusterView> repairable,
+            Supplier<ClusterView> all,
+            Predicate<VolumeId> isAwaited,
+            Function<VolumeId, String> placementDoubt,
+            Supplier<Optional<String>> pauseReason) {}
 
     /**
      * Creates the repair task.
@@ -72,8 +76,14 @@ public final class AutoRepair implements AutoCloseable {
      * @param random must be thread-safe
      */
     public AutoRepair(
-            RepairSettings settings, Cluster cluster, RepairControl control, BooleanSupplier isLeader, AdminLocks locks, RpcChannels channels,
-            RandomGenerator random, Ticker ticker) {
+            RepairSettings settings,
+            Cluster cluster,
+            RepairControl control,
+            BooleanSupplier isLeader,
+            AdminLocks locks,
+            RpcChannels channels,
+            RandomGenerator random,
+            Ticker ticker) {
         this.control = control;
         this.list = control.replicas;
         this.settings = settings;
@@ -87,8 +97,12 @@ public final class AutoRepair implements AutoCloseable {
         this.schedule = new RepairSchedule(settings);
         this.comparison = new ReplicaComparison(
                 new VolumeDigests(channels, random), new ReplicaReconciler(channels, random), ticker, settings);
-        this.task = new PeriodicTask("replica repair scan", Thread.ofVirtual().name("kelp-master-repair").factory(),
-                ticker, SCAN_INTERVAL, this::scan);
+        this.task = new PeriodicTask(
+                "replica repair scan",
+                Thread.ofVirtual().name("kelp-master-repair").factory(),
+                ticker,
+                SCAN_INTERVAL,
+                this::scan);
     }
 
     public void start() {
@@ -109,10 +123,13 @@ public final class AutoRepair implements AutoCloseable {
         }
         ClusterView now = cluster.repairable.get();
         List<VolumeStep> plan = RepairPlanner.plan(now, _ -> true).stream()
-                .map(step -> blockUncertainTrim(withAnotherTarget(now, step))).toList();
+                .map(step -> blockUncertainTrim(withAnotherTarget(now, step)))
+                .toList();
         RepairSchedule.Decision decision = schedule.decide(plan, cluster.isAwaited, ticker.nanos());
         RepairOrder<VolumeStep> order = control.applyOverrides(
-                list, new RepairOrder<>(decision.due(), decision.later()), step -> step.volume().id());
+                list,
+                new RepairOrder<>(decision.due(), decision.later()),
+                step -> step.volume().id());
         List<PlannedRepair> planned = order.planned(PlannedRepair::of);
         List<String> stuck = decision.stuck().stream().map(VolumeStep::describe).toList();
         String paused = plan.isEmpty() ? "" : pauseReason();
@@ -126,10 +143,19 @@ public final class AutoRepair implements AutoCloseable {
                 try (lock) {
                     list.plan("", planned, stuck);
                     // Work in batches so that administrators can acquire the lock in between.
-                    List<VolumeStep> batch = order.due().stream().limit((long) settings.parallel() * BATCH_SIZE).toList();
+                    List<VolumeStep> batch = order.due().stream()
+                            .limit((long) settings.parallel() * BATCH_SIZE)
+                            .toList();
                     Reporter reporter = new Reporter();
-                    runner.run(batch, step -> control.mayStart(list, step.volume().id()), () -> lock.isHeld() && isLeader.getAsBoolean(),
-                                    reporter).stream().filter(outcome -> !reporter.cancelled.contains(outcome.step().volume().id()))
+                    runner
+                            .run(
+                                    batch,
+                                    step -> control.mayStart(list, step.volume().id()),
+                                    () -> lock.isHeld() && isLeader.getAsBoolean(),
+                                    reporter)
+                            .stream()
+                            .filter(outcome -> !reporter.cancelled.contains(
+                                    outcome.step().volume().id()))
                             .forEach(outcome -> schedule.recordResult(outcome.step(), outcome.done(), ticker.nanos()));
                 }
             }
@@ -143,7 +169,9 @@ public final class AutoRepair implements AutoCloseable {
 
     /** Blocks deletions while the desired replica count is uncertain. */
     private VolumeStep blockUncertainTrim(VolumeStep step) {
-        String doubt = step instanceof VolumeStep.Trim ? cluster.placementDoubt.apply(step.volume().id()) : "";
+        String doubt = step instanceof VolumeStep.Trim
+                ? cluster.placementDoubt.apply(step.volume().id())
+                : "";
         return doubt.isEmpty() ? step : new VolumeStep.Stuck(step.volume(), doubt);
     }
 
@@ -151,13 +179,19 @@ public final class AutoRepair implements AutoCloseable {
     private VolumeStep withAnotherTarget(ClusterView now, VolumeStep step) {
         Set<ServerAddress> failed = schedule.failedTargets(step.volume().id());
         if (failed.isEmpty()) return step;
-        return RepairPlanner.plan(now.withoutTargets(failed), volume -> volume.id().equals(step.volume().id())).stream()
-                .filter(other -> !(other instanceof VolumeStep.Stuck)).findFirst().orElse(step);
+        return RepairPlanner.plan(
+                        now.withoutTargets(failed),
+                        volume -> volume.id().equals(step.volume().id()))
+                .stream()
+                .filter(other -> !(other instanceof VolumeStep.Stuck))
+                .findFirst()
+                .orElse(step);
     }
 
     /** Reconciles replicas that differ even though they are not being written to. */
     private void compareReplicas() throws InterruptedException {
-        RepairOrder<ReplicatedVolume> order = new RepairOrder<>(comparison.find(cluster.all.get()), List.<ReplicatedVolume>of())
+        RepairOrder<ReplicatedVolume> order = new RepairOrder<>(
+                        comparison.find(cluster.all.get()), List.<ReplicatedVolume>of())
                 .withOverrides(ReplicatedVolume::id, list.prioritized(), _ -> false);
         List<PlannedRepair> planned = order.planned(PlannedRepair::ofDivergedReplicas);
         String paused = planned.isEmpty() ? "" : pauseReason();

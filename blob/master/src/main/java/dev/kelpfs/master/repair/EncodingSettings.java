@@ -26,6 +26,8 @@ public record EncodingSettings(Map<String, ShardRatio> collections, double fullP
     Optional<EncodingPolicy> policy() {
         if (collections.isEmpty()) return Optional.empty();
         return Optional.of(new EncodingPolicy(
-                name -> Optional.ofNullable(collections.getOrDefault(name, collections.get(WILDCARD))), fullPercent, quietFor));
+                name -> Optional.ofNullable(collections.getOrDefault(name, collections.get(WILDCARD))),
+                fullPercent,
+                quietFor));
     }
 }

@@ -24,10 +24,17 @@ public final class NetworkLoss {
     public static Optional<String> pauseReason(Collection<String> up, Collection<String> down) {
         int all = up.size() + down.size();
         if (down.size() * MAX_LOST_DIVISOR > all) {
-            return Optional.of(down.size() + " of " + all + " volume servers are down (more than a third), suspected network failure;" + " repair resumes when they reconnect or are removed with cluster.forget");
+            return Optional.of(down.size() + " of " + all
+                    + " volume servers are down (more than a third), suspected network failure;"
+                    + " repair resumes when they reconnect or are removed with cluster.forget");
         }
         Set<String> lost = new HashSet<>(down);
         lost.removeAll(Set.copyOf(up));
-        return lost.stream().sorted().findFirst().map(center -> "all volume servers in data center " + center + " are down, suspected network failure; repair resumes when one reconnects or they are removed with" + " cluster.forget");
+        return lost.stream()
+                .sorted()
+                .findFirst()
+                .map(center -> "all volume servers in data center " + center
+                        + " are down, suspected network failure; repair resumes when one reconnects or they are removed with"
+                        + " cluster.forget");
     }
 }

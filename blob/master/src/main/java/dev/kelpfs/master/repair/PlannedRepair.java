@@ -14,14 +14,27 @@ import java.util.function.Supplier;
  *     reads would miss those files in the meantime
  * @param text describes the problem and the action; built lazily, since there may be very many repairs
  */
-record PlannedRepair(VolumeId volume, String source, String target, long bytes, boolean isShort, Supplier<String> text) {
+record PlannedRepair(
+        VolumeId volume, String source, String target, long bytes, boolean isShort, Supplier<String> text) {
     static PlannedRepair of(VolumeStep step) {
         VolumeId id = step.volume().id();
         return switch (step) {
             case VolumeStep.Add add ->
-                new PlannedRepair(id, add.source().server().id(), add.target().id(), add.source().bytes(), false, step::describe);
+                new PlannedRepair(
+                        id,
+                        add.source().server().id(),
+                        add.target().id(),
+                        add.source().bytes(),
+                        false,
+                        step::describe);
             case VolumeStep.Move move ->
-                new PlannedRepair(id, move.source().server().id(), move.target().id(), move.source().bytes(), false, step::describe);
+                new PlannedRepair(
+                        id,
+                        move.source().server().id(),
+                        move.target().id(),
+                        move.source().bytes(),
+                        false,
+                        step::describe);
             case VolumeStep.Trim _, VolumeStep.Stuck _ -> new PlannedRepair(id, "", "", 0, false, step::describe);
         };
     }
@@ -31,6 +44,7 @@ record PlannedRepair(VolumeId volume, String source, String target, long bytes, 
     }
 
     static PlannedRepair ofDivergedReplicas(ReplicatedVolume volume) {
-        return new PlannedRepair(volume.id(), "", "", 0, true, () -> "replicas of volume " + volume.id() + " have diverged");
+        return new PlannedRepair(
+                volume.id(), "", "", 0, true, () -> "replicas of volume " + volume.id() + " have diverged");
     }
 }

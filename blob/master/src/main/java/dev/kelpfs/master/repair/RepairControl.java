@@ -26,6 +26,7 @@ public final class RepairControl {
     private static final Duration MAX_POSTPONEMENT = Duration.ofDays(7);
     /** Generous, since a server quickly notices that a copy has been cancelled. */
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(20);
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final int MAX_NAME_LENGTH = 200;
     private static final int MEBI_SHIFT = 20;
@@ -40,7 +41,8 @@ public final class RepairControl {
         this.log = log;
         this.ticker = ticker;
         this.clock = clock;
-        String initialPauseReason = settings.isEnabled() ? "leader just elected; first repair scan pending"
+        String initialPauseReason = settings.isEnabled()
+                ? "leader just elected; first repair scan pending"
                 : "disabled by -repairAfter=0 on the masters";
         this.replicas = new RepairList("Replicated volumes", initialPauseReason, ticker, clock);
         this.shards = new RepairList("Erasure-coded volumes", initialPauseReason, ticker, clock);
@@ -59,8 +61,10 @@ public final class RepairControl {
     /** Returns whether a due repair may start now. */
     boolean mayStart(RepairList list, VolumeId volume) {
         RepairOverrides overrides = overrides();
-        return !overrides.isPaused() && list.mayStart(volume)
-                && (list.prioritized().contains(volume) || !overrides.isPostponed(volume, clock.instant().getEpochSecond()));
+        return !overrides.isPaused()
+                && list.mayStart(volume)
+                && (list.prioritized().contains(volume)
+                        || !overrides.isPostponed(volume, clock.instant().getEpochSecond()));
     }
 
     /** Like {@link #mayStart}, but for short repairs, which cannot be postponed. */
@@ -91,15 +95,20 @@ public final class RepairControl {
     }
 
     private synchronized void commit(Function<RepairOverrides, RepairInstructions> change) throws IOException {
-        CommitWaiter.commit(log, StateCommands.instructRepairs(change.apply(overrides())), "repair settings are unchanged");
+        CommitWaiter.commit(
+                log, StateCommands.instructRepairs(change.apply(overrides())), "repair settings are unchanged");
     }
 
     private String pause(String by) throws IOException {
-        if (overrides().pauseReason().isPresent()) return "no change: " + overrides().pauseReason().get();
+        if (overrides().pauseReason().isPresent())
+            return "no change: " + overrides().pauseReason().get();
         String name = by.isBlank() ? "somebody" : by.substring(0, Math.min(by.length(), MAX_NAME_LENGTH));
         commit(overrides -> overrides.paused(clock.instant().getEpochSecond(), name));
         int running = replicas.countRunning() + shards.countRunning();
-        return "repairs paused until you run cluster.repairs -resume; " + (running == 0 ? "none are running" : "running repairs (" + running + ") will finish unless you cancel them");
+        return "repairs paused until you run cluster.repairs -resume; "
+                + (running == 0
+                        ? "none are running"
+                        : "running repairs (" + running + ") will finish unless you cancel them");
     }
 
     private String resume() throws IOException {
@@ -111,9 +120,10 @@ public final class RepairControl {
     private String limit(long bytesPerSecond) throws IOException {
         if (bytesPerSecond < 0) throw new IOException("rate limit must be at most 2^63 - 1 bytes per second");
         commit(overrides -> overrides.limited(bytesPerSecond));
-        return "new copies will be limited to " + (bytesPerSecond == 0
-                ? "the rate configured on the masters (-repairMBps)"
-                : (bytesPerSecond >> MEBI_SHIFT) + " MiB/s each");
+        return "new copies will be limited to "
+                + (bytesPerSecond == 0
+                        ? "the rate configured on the masters (-repairMBps)"
+                        : (bytesPerSecond >> MEBI_SHIFT) + " MiB/s each");
     }
 
     private String prioritize(VolumeId volume) throws IOException {
@@ -122,10 +132,13 @@ public final class RepairControl {
             if (list.isRunning(volume)) return "volume " + volume + " is already being repaired";
             if (!list.prioritize(volume)) continue;
             int running = list.countRunning();
-            return "volume " + volume + " will be repaired next" + (overrides().isPaused() || list.isPaused() ? ", once repairs resume"
-                    : running == 0 ? "" : ", after the running repairs (" + running + ") finish");
+            return "volume " + volume + " will be repaired next"
+                    + (overrides().isPaused() || list.isPaused()
+                            ? ", once repairs resume"
+                            : running == 0 ? "" : ", after the running repairs (" + running + ") finish");
         }
-        throw new IOException("volume " + volume + " has no pending repair; run cluster.repairs to list pending repairs");
+        throw new IOException(
+                "volume " + volume + " has no pending repair; run cluster.repairs to list pending repairs");
     }
 
     /**
@@ -141,29 +154,38 @@ public final class RepairControl {
         VolumeId volume = new VolumeId(request.getVolumeId());
         long seconds = Integer.toUnsignedLong(request.getSeconds());
         if (seconds == 0 || seconds > MAX_POSTPONEMENT.toSeconds()) {
-            throw new IOException("postponement must be between one second and seven days, got " + seconds + " seconds");
+            throw new IOException(
+                    "postponement must be between one second and seven days, got " + seconds + " seconds");
         }
-        RepairList list = Stream.of(replicas, shards).filter(each -> each.isRunning(volume) || each.isWaiting(volume)).findFirst()
+        RepairList list = Stream.of(replicas, shards)
+                .filter(each -> each.isRunning(volume) || each.isWaiting(volume))
+                .findFirst()
                 .orElseThrow(() -> new IOException(
                         "volume " + volume + " has no running or pending repair; run cluster.repairs to list repairs"));
         if (list.isShort(volume)) {
-            throw new IOException("replicas of volume " + volume + " are being reconciled; this finishes quickly and cannot be postponed or cancelled");
+            throw new IOException("replicas of volume " + volume
+                    + " are being reconciled; this finishes quickly and cannot be postponed or cancelled");
         }
         long now = clock.instant().getEpochSecond();
         commit(overrides -> overrides.postponed(volume, now + seconds, now));
         list.deprioritize(volume);
-        String until = "it will not start before " + Instant.ofEpochSecond(now + seconds) + " unless you run cluster.repairs -first=" + volume;
+        String until = "it will not start before " + Instant.ofEpochSecond(now + seconds)
+                + " unless you run cluster.repairs -first=" + volume;
         if (!list.isRunning(volume)) return "repair of volume " + volume + " postponed; " + until;
         list.cancellation(volume).ifPresent(cancellation -> cancellation.cancel());
         long startNanos = ticker.nanos();
         while (list.isRunning(volume)) {
             if (ticker.since(startNanos).compareTo(CANCEL_TIMEOUT) > 0) {
-                throw new IOException("repair of volume " + volume + " is still running " + CANCEL_TIMEOUT.toSeconds() + " s after cancellation; see cluster.repairs. Once it has stopped, " + until);
+                throw new IOException("repair of volume " + volume + " is still running " + CANCEL_TIMEOUT.toSeconds()
+                        + " s after cancellation; see cluster.repairs. Once it has stopped, " + until);
             }
             ticker.sleep(POLL_INTERVAL);
         }
-        boolean isDone = list.lastFinished(volume).filter(repair -> repair.getState() == RepairState.REPAIR_DONE).isPresent();
-        return isDone ? "repair of volume " + volume + " finished before it could be cancelled"
+        boolean isDone = list.lastFinished(volume)
+                .filter(repair -> repair.getState() == RepairState.REPAIR_DONE)
+                .isPresent();
+        return isDone
+                ? "repair of volume " + volume + " finished before it could be cancelled"
                 : "repair of volume " + volume + " cancelled; " + until;
     }
 }

@@ -31,14 +31,18 @@ final class RepairList {
 
     @GuardedBy("this")
     private String paused;
+
     @GuardedBy("this")
     private List<String> stuck = List.of();
+
     @GuardedBy("this")
     private Map<VolumeId, PlannedRepair> waiting = Map.of();
     /** Queued repairs that an administrator has prioritized. */
     private final Set<VolumeId> prioritized = new LinkedHashSet<>();
+
     @GuardedBy("this")
     private final Map<VolumeId, Running> running = new LinkedHashMap<>();
+
     @GuardedBy("this")
     private final Deque<VolumeRepair> finished = new ArrayDeque<>();
 
@@ -76,7 +80,8 @@ final class RepairList {
      * @param problems one message for each problem that needs an administrator
      */
     synchronized void plan(String reason, List<PlannedRepair> planned, List<String> problems) {
-        if (!reason.equals(paused)) LOG.info("{}: repair {}", title, reason.isEmpty() ? "resumed" : "paused: " + reason);
+        if (!reason.equals(paused))
+            LOG.info("{}: repair {}", title, reason.isEmpty() ? "resumed" : "paused: " + reason);
         paused = reason;
         stuck = problems.stream().limit(MAX_SHOWN).toList();
         running.clear();
@@ -114,12 +119,18 @@ final class RepairList {
      */
     synchronized RepairState end(VolumeId volume, boolean isDone, String text) {
         Running known = running.remove(volume);
-        boolean isCancelled = known != null && known.cancellation.filter(Cancellation::isCancelled).isPresent();
-        RepairState state = isDone ? RepairState.REPAIR_DONE : isCancelled ? RepairState.REPAIR_CANCELLED : RepairState.REPAIR_FAILED;
-        VolumeRepair.Builder entry = known == null ? VolumeRepair.newBuilder().setVolumeId(volume.bits()) : message(known);
+        boolean isCancelled = known != null
+                && known.cancellation.filter(Cancellation::isCancelled).isPresent();
+        RepairState state = isDone
+                ? RepairState.REPAIR_DONE
+                : isCancelled ? RepairState.REPAIR_CANCELLED : RepairState.REPAIR_FAILED;
+        VolumeRepair.Builder entry =
+                known == null ? VolumeRepair.newBuilder().setVolumeId(volume.bits()) : message(known);
         // Server errors caused by the cancellation are not worth showing.
-        finished.addFirst(entry.setState(state).setText(isCancelled && !isDone ? entry.getText() : text)
-                .setEpochSeconds(clock.instant().getEpochSecond()).build());
+        finished.addFirst(entry.setState(state)
+                .setText(isCancelled && !isDone ? entry.getText() : text)
+                .setEpochSeconds(clock.instant().getEpochSecond())
+                .build());
         if (finished.size() > MAX_HISTORY) finished.removeLast();
         return state;
     }
@@ -179,18 +190,28 @@ final class RepairList {
 
     /** Returns the outcome of the volume's most recent repair. */
     synchronized Optional<VolumeRepair> lastFinished(VolumeId volume) {
-        return finished.stream().filter(repair -> repair.getVolumeId() == volume.bits()).findFirst();
+        return finished.stream()
+                .filter(repair -> repair.getVolumeId() == volume.bits())
+                .findFirst();
     }
 
     synchronized AutomaticRepair status(RepairOverrides overrides) {
-        AutomaticRepair.Builder status = AutomaticRepair.newBuilder().setWhat(title).setPaused(overrides.pauseReason().orElse(paused))
-                .addAllStuck(stuck).setWaiting(waiting.size())
-                .setWaitingBytes(waiting.values().stream().mapToLong(PlannedRepair::bytes).sum());
+        AutomaticRepair.Builder status = AutomaticRepair.newBuilder()
+                .setWhat(title)
+                .setPaused(overrides.pauseReason().orElse(paused))
+                .addAllStuck(stuck)
+                .setWaiting(waiting.size())
+                .setWaitingBytes(waiting.values().stream()
+                        .mapToLong(PlannedRepair::bytes)
+                        .sum());
         running.values().forEach(each -> status.addRepairs(message(each)));
         long now = clock.instant().getEpochSecond();
         waiting.values().stream().limit(MAX_SHOWN).forEach(repair -> {
-            boolean isPostponed = overrides.isPostponed(repair.volume(), now) && !prioritized.contains(repair.volume()) && !repair.isShort();
-            status.addRepairs(message(repair).setState(isPostponed ? RepairState.REPAIR_POSTPONED : RepairState.REPAIR_WAITING)
+            boolean isPostponed = overrides.isPostponed(repair.volume(), now)
+                    && !prioritized.contains(repair.volume())
+                    && !repair.isShort();
+            status.addRepairs(message(repair)
+                    .setState(isPostponed ? RepairState.REPAIR_POSTPONED : RepairState.REPAIR_WAITING)
                     .setEpochSeconds(isPostponed ? overrides.postponed().getOrDefault(repair.volume(), 0L) : 0)
                     .setFirst(prioritized.contains(repair.volume())));
         });
@@ -198,12 +219,18 @@ final class RepairList {
     }
 
     private VolumeRepair.Builder message(Running known) {
-        return message(known.repair).setState(RepairState.REPAIR_RUNNING).setCopiedBytes(known.copied)
+        return message(known.repair)
+                .setState(RepairState.REPAIR_RUNNING)
+                .setCopiedBytes(known.copied)
                 .setMillis(ticker.since(known.sinceNanos).toMillis());
     }
 
     private static VolumeRepair.Builder message(PlannedRepair repair) {
-        return VolumeRepair.newBuilder().setVolumeId(repair.volume().bits()).setText(repair.text().get()).setSource(repair.source())
-                .setTarget(repair.target()).setBytes(repair.bytes());
+        return VolumeRepair.newBuilder()
+                .setVolumeId(repair.volume().bits())
+                .setText(repair.text().get())
+                .setSource(repair.source())
+                .setTarget(repair.target())
+                .setBytes(repair.bytes());
     }
 }

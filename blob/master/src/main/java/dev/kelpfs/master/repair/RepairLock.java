@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
 final class RepairLock implements AutoCloseable {
     /** The lock name that shells use. */
     private static final String NAME = "shell";
+
     private static final String CLIENT = "the master leader";
     private static final Duration RENEW_INTERVAL = Duration.ofSeconds(3);
 
     private final AdminLocks locks;
     private final Ticker ticker;
     private final AtomicReference<AdminLocks.Outcome.@Nullable Leased> lease = new AtomicReference<>();
-    private final Thread renewer = Thread.ofVirtual().name("kelp-master-repair-lock").unstarted(this::renew);
+    private final Thread renewer =
+            Thread.ofVirtual().name("kelp-master-repair-lock").unstarted(this::renew);
 
     private RepairLock(AdminLocks locks, Ticker ticker, AdminLocks.Outcome.Leased first) {
         this.locks = locks;
@@ -48,7 +50,8 @@ final class RepairLock implements AutoCloseable {
             }
             case AdminLocks.Outcome.Held(var client, var message) ->
                 new Attempt.Denied(message.isEmpty() ? client : client + " (" + message + ")");
-            case AdminLocks.Outcome.TooMany(int count) -> new Attempt.Denied(count + " other clients (lock limit reached)");
+            case AdminLocks.Outcome.TooMany(int count) ->
+                new Attempt.Denied(count + " other clients (lock limit reached)");
         };
     }
 

@@ -29,7 +29,9 @@ record RepairOrder<T>(List<T> due, List<T> later) {
         List<T> deferred = new ArrayList<>();
         Predicate<T> isFirst = repair -> first.contains(volume.apply(repair));
         Stream.concat(due.stream(), later.stream()).filter(isFirst).forEach(now::add);
-        due.stream().filter(isFirst.negate()).forEach(repair -> (isPostponed.test(volume.apply(repair)) ? deferred : now).add(repair));
+        due.stream()
+                .filter(isFirst.negate())
+                .forEach(repair -> (isPostponed.test(volume.apply(repair)) ? deferred : now).add(repair));
         later.stream().filter(isFirst.negate()).forEach(deferred::add);
         return new RepairOrder<>(now, deferred);
     }

@@ -26,7 +26,8 @@ record RepairOverrides(RepairInstructions message, Map<VolumeId, Long> postponed
     /** Returns why repairs are paused, or empty if they are not. */
     Optional<String> pauseReason() {
         if (message.getPausedEpochSeconds() == 0) return Optional.empty();
-        return Optional.of("all repairs paused by " + message.getPausedBy() + " at " + Instant.ofEpochSecond(message.getPausedEpochSeconds()) + "; resume with cluster.repairs -resume");
+        return Optional.of("all repairs paused by " + message.getPausedBy() + " at "
+                + Instant.ofEpochSecond(message.getPausedEpochSeconds()) + "; resume with cluster.repairs -resume");
     }
 
     boolean isPaused() {
@@ -47,7 +48,10 @@ record RepairOverrides(RepairInstructions message, Map<VolumeId, Long> postponed
     }
 
     RepairInstructions paused(long nowEpochSeconds, String by) {
-        return message.toBuilder().setPausedEpochSeconds(nowEpochSeconds).setPausedBy(by).build();
+        return message.toBuilder()
+                .setPausedEpochSeconds(nowEpochSeconds)
+                .setPausedBy(by)
+                .build();
     }
 
     RepairInstructions resumed() {
@@ -68,7 +72,8 @@ record RepairOverrides(RepairInstructions message, Map<VolumeId, Long> postponed
                 .filter(each -> each.getVolumeId() != volume.bits() && each.getUntilEpochSeconds() > nowEpochSeconds)
                 .forEach(changed::addPostponed);
         if (untilEpochSeconds > 0) {
-            changed.addPostponed(PostponedRepair.newBuilder().setVolumeId(volume.bits()).setUntilEpochSeconds(untilEpochSeconds));
+            changed.addPostponed(
+                    PostponedRepair.newBuilder().setVolumeId(volume.bits()).setUntilEpochSeconds(untilEpochSeconds));
         }
         return changed.build();
     }

@@ -76,7 +76,9 @@ final class RepairSchedule {
             }
             VolumeId id = step.volume().id();
             Wait before = waiting.get(id);
-            Wait wait = before != null && before.kind.equals(step.getClass()) ? before : new Wait(step.getClass(), nowNanos);
+            Wait wait = before != null && before.kind.equals(step.getClass())
+                    ? before
+                    : new Wait(step.getClass(), nowNanos);
             stillWaiting.put(id, wait);
             boolean awaited = step instanceof VolumeStep.Add && isAwaited.test(id);
             long maxWaitNanos = (awaited ? settings.after() : settings.settling()).toNanos();

@@ -18,7 +18,8 @@ public record RepairSettings(Duration after, long bytesPerSecond, int parallel) 
 
     public RepairSettings {
         if (after.isNegative()) throw new IllegalArgumentException("repair delay must not be negative, got " + after);
-        if (bytesPerSecond < 0) throw new IllegalArgumentException("repair rate limit must not be negative, got " + bytesPerSecond);
+        if (bytesPerSecond < 0)
+            throw new IllegalArgumentException("repair rate limit must not be negative, got " + bytesPerSecond);
         if (parallel < 1) throw new IllegalArgumentException("repair parallelism must be at least 1, got " + parallel);
     }
 

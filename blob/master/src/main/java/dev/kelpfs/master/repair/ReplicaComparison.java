@@ -67,12 +67,15 @@ final class ReplicaComparison {
             Map<ServerAddress, VolumeDigest> replicaDigests = new HashMap<>();
             for (StorageServer server : volume.servers()) {
                 known.computeIfAbsent(server.address(), digests::ofAll)
-                        .map(volumes -> volumes.get(volume.id())).ifPresent(digest -> replicaDigests.put(server.address(), digest));
+                        .map(volumes -> volumes.get(volume.id()))
+                        .ifPresent(digest -> replicaDigests.put(server.address(), digest));
             }
-            if (replicaDigests.size() < volume.replicas().size() || VolumeDigest.areEqual(replicaDigests.values())) continue;
+            if (replicaDigests.size() < volume.replicas().size() || VolumeDigest.areEqual(replicaDigests.values()))
+                continue;
             now.put(volume.id(), replicaDigests);
             Failure failure = failures.get(volume.id());
-            boolean isKnown = (failure != null && failure.state.equals(replicaDigests)) || replicaDigests.equals(equal.get(volume.id()));
+            boolean isKnown = (failure != null && failure.state.equals(replicaDigests))
+                    || replicaDigests.equals(equal.get(volume.id()));
             if (replicaDigests.equals(diverged.get(volume.id())) && !isKnown) found.add(volume);
         }
         diverged = now;
@@ -86,7 +89,9 @@ final class ReplicaComparison {
         Map<ServerAddress, VolumeDigest> state = diverged.getOrDefault(volume.id(), Map.of());
         try {
             ReplicaReconciler.Result result = reconciler.reconcile(
-                    volume.id(), volume.servers().stream().map(StorageServer::address).toList(), ReplicaReconciler.Mode.RECONCILE);
+                    volume.id(),
+                    volume.servers().stream().map(StorageServer::address).toList(),
+                    ReplicaReconciler.Mode.RECONCILE);
             if (result.equal()) equal.put(volume.id(), state);
             else failures.put(volume.id(), new Failure(state, result.text()));
             return result;

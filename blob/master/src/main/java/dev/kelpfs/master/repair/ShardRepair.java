@@ -3,7 +3,6 @@ package dev.kelpfs.master.repair;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.master.lock.AdminLocks;
-import dev.kelpfs.repair.ec.VolumeShards;
 import dev.kelpfs.repair.ec.EcCluster;
 import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.ec.EncodingPolicy;
@@ -11,6 +10,7 @@ import dev.kelpfs.repair.ec.ShardBalance;
 import dev.kelpfs.repair.ec.ShardBalancing;
 import dev.kelpfs.repair.ec.ShardRebuild;
 import dev.kelpfs.repair.ec.VolumeEncoding;
+import dev.kelpfs.repair.ec.VolumeShards;
 import dev.kelpfs.repair.step.Cancellation;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.rpc.RpcChannels;
@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +40,7 @@ public final class ShardRepair implements AutoCloseable {
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(5);
     /** Maximum interval between scans for volumes to encode. */
     private static final Duration MAX_ENCODING_INTERVAL = Duration.ofMinutes(1);
+
     private static final Duration FAILURE_BACKOFF = Duration.ofMinutes(10);
     /** Number of tasks to run before releasing the admin lock, so that administrators can acquire it. */
     private static final int BATCH_SIZE = 4;
@@ -61,6 +62,7 @@ public final class ShardRepair implements AutoCloseable {
      * thread.
      */
     private final Map<ShardTask.Key, Long> sinceNanos = new HashMap<>();
+
     private final Map<ShardTask.Key, Long> failedNanos = new HashMap<>();
     private long encodingNanos;
 
@@ -72,12 +74,22 @@ public final class ShardRepair implements AutoCloseable {
      * @param sizeLimitBytes the volume size limit
      */
     public record Cluster(
-            BooleanSupplier isComplete, Supplier<EcCluster> view, Supplier<Optional<String>> pauseReason, long sizeLimitBytes,
+            BooleanSupplier isComplete,
+            Supplier<EcCluster> view,
+            Supplier<Optional<String>> pauseReason,
+            long sizeLimitBytes,
             InstantSource clock) {}
 
     public ShardRepair(
-            RepairSettings settings, EncodingSettings encoding, Cluster cluster, RepairControl control, BooleanSupplier isLeader,
-            AdminLocks locks, Ticker ticker, RpcChannels channels, RandomGenerator random) {
+            RepairSettings settings,
+            EncodingSettings encoding,
+            Cluster cluster,
+            RepairControl control,
+            BooleanSupplier isLeader,
+            AdminLocks locks,
+            Ticker ticker,
+            RpcChannels channels,
+            RandomGenerator random) {
         this.control = control;
         this.list = control.shards;
         this.settings = settings;
@@ -89,8 +101,12 @@ public final class ShardRepair implements AutoCloseable {
         this.channels = channels;
         this.random = random;
         this.encodingNanos = ticker.nanos();
-        this.task = new PeriodicTask("erasure-coded volume scan", Thread.ofVirtual().name("kelp-master-shards").factory(),
-                ticker, SCAN_INTERVAL, this::scanIfDue);
+        this.task = new PeriodicTask(
+                "erasure-coded volume scan",
+                Thread.ofVirtual().name("kelp-master-shards").factory(),
+                ticker,
+                SCAN_INTERVAL,
+                this::scanIfDue);
     }
 
     public void start() {
@@ -98,7 +114,8 @@ public final class ShardRepair implements AutoCloseable {
     }
 
     private void scanIfDue() throws InterruptedException {
-        boolean encodingDue = policy.isPresent() && ticker.since(encodingNanos).compareTo(encodingInterval(policy.get())) >= 0;
+        boolean encodingDue =
+                policy.isPresent() && ticker.since(encodingNanos).compareTo(encodingInterval(policy.get())) >= 0;
         if (!isLeader.getAsBoolean() || (cluster.isComplete.getAsBoolean() && !encodingDue)) {
             if (policy.isEmpty()) list.plan("", List.of(), List.of());
             return;
@@ -113,9 +130,13 @@ public final class ShardRepair implements AutoCloseable {
 
     private void scan() throws InterruptedException {
         ShardTask.Plan plan = ShardTask.plan(
-                cluster.view.get(), policy, cluster.sizeLimitBytes, cluster.clock.instant().getEpochSecond());
-        List<ShardTask> tasks =
-                plan.tasks().stream().filter(task -> settings.isEnabled() || task.kind() == ShardTask.Kind.ENCODE).toList();
+                cluster.view.get(),
+                policy,
+                cluster.sizeLimitBytes,
+                cluster.clock.instant().getEpochSecond());
+        List<ShardTask> tasks = plan.tasks().stream()
+                .filter(task -> settings.isEnabled() || task.kind() == ShardTask.Kind.ENCODE)
+                .toList();
         Set<ShardTask.Key> keys = tasks.stream().map(ShardTask::key).collect(Collectors.toSet());
         sinceNanos.keySet().retainAll(keys);
         failedNanos.keySet().retainAll(keys);
@@ -127,16 +148,22 @@ public final class ShardRepair implements AutoCloseable {
             if (!inBackoff && ticker.since(since).compareTo(gracePeriod(task.kind())) >= 0) due.add(task);
         }
         RepairOrder<ShardTask> order = control.applyOverrides(
-                list, new RepairOrder<>(due, tasks.stream().filter(task -> !due.contains(task)).toList()), ShardTask::volume);
+                list,
+                new RepairOrder<>(
+                        due, tasks.stream().filter(task -> !due.contains(task)).toList()),
+                ShardTask::volume);
         List<PlannedRepair> planned = order.planned(PlannedRepair::of);
-        String paused = tasks.isEmpty() ? "" : control.overrides().pauseReason().or(cluster.pauseReason).orElse("");
+        String paused = tasks.isEmpty()
+                ? ""
+                : control.overrides().pauseReason().or(cluster.pauseReason).orElse("");
         if (order.due().isEmpty() || !paused.isEmpty()) {
             list.plan(paused, planned, plan.stuck());
             return;
         }
         // A volume's replicas are still needed while an administrator is encoding it.
         switch (RepairLock.tryAcquire(locks, ticker)) {
-            case RepairLock.Attempt.Denied(var holder) -> list.plan("admin lock is held by " + holder, planned, plan.stuck());
+            case RepairLock.Attempt.Denied(var holder) ->
+                list.plan("admin lock is held by " + holder, planned, plan.stuck());
             case RepairLock.Attempt.Acquired(var lock) -> {
                 list.plan("", planned, plan.stuck());
                 run(lock, order.due());
@@ -153,8 +180,17 @@ public final class ShardRepair implements AutoCloseable {
                 Cancellation cancellation = new Cancellation();
                 list.begin(PlannedRepair.of(task), Optional.of(cancellation));
                 try {
-                    run(task, new EcContext(channels, random, cluster.view::get, () -> lock.isHeld() && isLeader.getAsBoolean(),
-                            ticker::sleep, LOG::info, control.overrides().bytesPerSecond(settings.bytesPerSecond()), cancellation));
+                    run(
+                            task,
+                            new EcContext(
+                                    channels,
+                                    random,
+                                    cluster.view::get,
+                                    () -> lock.isHeld() && isLeader.getAsBoolean(),
+                                    ticker::sleep,
+                                    LOG::info,
+                                    control.overrides().bytesPerSecond(settings.bytesPerSecond()),
+                                    cancellation));
                     list.end(task.volume(), true, task.reason() + ": done");
                 } catch (StepFailedException failed) {
                     RepairState state = list.end(task.volume(), false, task.reason() + ": " + failed.getMessage());
@@ -180,13 +216,15 @@ public final class ShardRepair implements AutoCloseable {
         switch (task.kind()) {
             // If a volume already has all its shards, encoding only verifies them and deletes the replicas.
             case REMOVE_PLAIN, ENCODE -> {
-                if (now.plain().containsKey(task.volume())) new VolumeEncoding(context, task.volume(), task.ratio()).run();
+                if (now.plain().containsKey(task.volume()))
+                    new VolumeEncoding(context, task.volume(), task.ratio()).run();
             }
             case REBUILD -> {
                 if (volume != null) new ShardRebuild(context).rebuild(now, volume);
             }
             case REMOVE_SURPLUS -> {
-                for (ShardBalance.Steps steps : ShardBalance.plan(now, found -> found.id().equals(task.volume()))) {
+                for (ShardBalance.Steps steps :
+                        ShardBalance.plan(now, found -> found.id().equals(task.volume()))) {
                     new ShardBalancing(context).apply(steps);
                 }
             }

@@ -56,7 +56,9 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
             if (missing == 0 && plain) {
                 others.add(of(Kind.REMOVE_PLAIN, volume, "is erasure-coded but still has regular replicas"));
             } else if (missing != 0 && plain && !(volume.isReadable() && cluster.areShardsNewer(volume.id()))) {
-                stuck.add(volume + " has " + Integer.bitCount(volume.present()) + " of " + volume.ratio().total() + " shards as well as regular replicas: an encode or decode was interrupted; run it again");
+                stuck.add(volume + " has " + Integer.bitCount(volume.present()) + " of "
+                        + volume.ratio().total()
+                        + " shards as well as regular replicas: an encode or decode was interrupted; run it again");
             } else if (missing != 0 && volume.isReadable()) {
                 rebuilds.add(of(Kind.REBUILD, volume, "is missing " + missing + " of its shards"));
             } else if (missing != 0) {
@@ -65,8 +67,8 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
                 others.add(of(Kind.REMOVE_SURPLUS, volume, "has duplicate or stale shards"));
             }
         }
-        rebuilds.sort(Comparator.comparingInt(
-                task -> -Integer.bitCount(Objects.requireNonNull(cluster.ecVolumes().get(task.volume)).missing())));
+        rebuilds.sort(Comparator.comparingInt(task -> -Integer.bitCount(
+                Objects.requireNonNull(cluster.ecVolumes().get(task.volume)).missing())));
         List<ShardTask> tasks = new ArrayList<>(rebuilds);
         tasks.addAll(others);
         policy.ifPresent(selection -> cluster.plain().forEach((id, replicas) -> {
@@ -76,7 +78,9 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
                 if (plan.after().covers(plan.before())) {
                     tasks.add(new ShardTask(Kind.ENCODE, id, ratio, "volume " + id + " is full and idle"));
                 } else {
-                    stuck.add("volume " + id + " is full and idle but will not be encoded: its replicas tolerate the loss of " + plan.before() + ", whereas shards would tolerate the loss of " + plan.after());
+                    stuck.add("volume " + id
+                            + " is full and idle but will not be encoded: its replicas tolerate the loss of "
+                            + plan.before() + ", whereas shards would tolerate the loss of " + plan.after());
                 }
             });
         }));
@@ -88,7 +92,8 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
     }
 
     private static boolean hasSurplus(EcCluster cluster, VolumeShards volume) {
-        int shards = volume.shards().values().stream().mapToInt(Integer::bitCount).sum();
+        int shards =
+                volume.shards().values().stream().mapToInt(Integer::bitCount).sum();
         if (shards == Integer.bitCount(volume.present()) && volume.outdated().isEmpty()) return false;
         return !ShardBalance.plan(cluster, volume::equals).isEmpty();
     }

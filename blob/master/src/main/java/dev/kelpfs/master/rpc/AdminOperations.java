@@ -40,7 +40,11 @@ public final class AdminOperations {
     private final AdminLocks locks;
 
     public AdminOperations(
-            LiveTopology topology, CollectionRemover collections, Vacuumer vacuumer, VacuumSwitch autoVacuum, AdminLocks locks) {
+            LiveTopology topology,
+            CollectionRemover collections,
+            Vacuumer vacuumer,
+            VacuumSwitch autoVacuum,
+            AdminLocks locks) {
         this.topology = topology;
         this.collections = collections;
         this.vacuumer = vacuumer;
@@ -63,10 +67,15 @@ public final class AdminOperations {
                 new VacuumRequest(request.getGarbageThreshold(), request.getVolumeId(), request.getCollection()));
         if (!summary.failures().isEmpty()) throw status(Status.UNKNOWN, summary.describe());
         if (request.getVolumeId() != 0) {
-            if (!summary.skipped().isEmpty()) throw status(Status.UNKNOWN, summary.skipped().getFirst());
+            if (!summary.skipped().isEmpty())
+                throw status(Status.UNKNOWN, summary.skipped().getFirst());
             if (summary.rewritten() + summary.clean() == 0) {
-                throw status(Status.UNKNOWN, "volume id " + Integer.toUnsignedString(request.getVolumeId()) + " not found"
-                        + (request.getCollection().isEmpty() ? "" : " in collection " + request.getCollection()));
+                throw status(
+                        Status.UNKNOWN,
+                        "volume id " + Integer.toUnsignedString(request.getVolumeId()) + " not found"
+                                + (request.getCollection().isEmpty()
+                                        ? ""
+                                        : " in collection " + request.getCollection()));
             }
         }
         return VacuumVolumeResponse.getDefaultInstance();
@@ -93,11 +102,18 @@ public final class AdminOperations {
     }
 
     LeaseAdminTokenResponse lease(LeaseAdminTokenRequest request) {
-        AdminLocks.Outcome outcome = locks.lease(request.getLockName(), request.getClientName(), request.getMessage(),
-                request.getPreviousToken(), request.getPreviousLockTime());
+        AdminLocks.Outcome outcome = locks.lease(
+                request.getLockName(),
+                request.getClientName(),
+                request.getMessage(),
+                request.getPreviousToken(),
+                request.getPreviousLockTime());
         return switch (outcome) {
             case AdminLocks.Outcome.Leased(long token, long since) ->
-                LeaseAdminTokenResponse.newBuilder().setToken(token).setLockTsNs(since).build();
+                LeaseAdminTokenResponse.newBuilder()
+                        .setToken(token)
+                        .setLockTsNs(since)
+                        .build();
             case AdminLocks.Outcome.Held(var client, var message) ->
                 throw ErrorCode.LOCK_HELD.asRuntimeException(
                         Status.UNKNOWN.withDescription("already locked by " + client + ": " + message));
@@ -114,7 +130,10 @@ public final class AdminOperations {
     GetAdminLockStatusResponse lockStatus(GetAdminLockStatusRequest request) {
         return locks.holder(request.getLockName())
                 .map(holder -> GetAdminLockStatusResponse.newBuilder()
-                        .setIsLocked(true).setClientName(holder.client()).setMessage(holder.message()).build())
+                        .setIsLocked(true)
+                        .setClientName(holder.client())
+                        .setMessage(holder.message())
+                        .build())
                 .orElse(GetAdminLockStatusResponse.getDefaultInstance());
     }
 

@@ -55,7 +55,9 @@ final class AssignStreamHandler implements StreamObserver<AssignRequest> {
             StatusRuntimeException failure = GrpcResponses.failure(failed);
             switch (failure.getStatus().getCode()) {
                 case UNAVAILABLE, RESOURCE_EXHAUSTED ->
-                    responses.onNext(AssignResponse.newBuilder().setError(failure.getMessage()).build());
+                    responses.onNext(AssignResponse.newBuilder()
+                            .setError(failure.getMessage())
+                            .build());
                 default -> end(failure);
             }
         }

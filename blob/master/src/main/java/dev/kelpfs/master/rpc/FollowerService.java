@@ -37,8 +37,14 @@ import java.util.concurrent.Executor;
 public final class FollowerService implements BindableService {
     /** Calls that are not idempotent. */
     private static final Set<String> NON_IDEMPOTENT = Set.of(
-            "VolumeGrow", "CollectionDelete", "VacuumVolume", "LeaseAdminToken", "ReleaseAdminToken", "RaftAddServer",
-            "RaftRemoveServer", "RaftLeadershipTransfer");
+            "VolumeGrow",
+            "CollectionDelete",
+            "VacuumVolume",
+            "LeaseAdminToken",
+            "ReleaseAdminToken",
+            "RaftAddServer",
+            "RaftRemoveServer",
+            "RaftLeadershipTransfer");
 
     private final GrpcResponses responses;
     private final GrpcForwarder forwarder;
@@ -54,7 +60,10 @@ public final class FollowerService implements BindableService {
      * @param blockingExecutor runs calls that wait for the leader
      */
     public FollowerService(
-            GrpcResponses responses, GrpcForwarder forwarder, GetMasterConfigurationResponse configuration, InstantSource clock,
+            GrpcResponses responses,
+            GrpcForwarder forwarder,
+            GetMasterConfigurationResponse configuration,
+            InstantSource clock,
             Executor blockingExecutor) {
         this.responses = responses;
         this.forwarder = forwarder;
@@ -68,16 +77,23 @@ public final class FollowerService implements BindableService {
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(SeaweedGrpc.getServiceDescriptor());
         for (MethodDescriptor<?, ?> method : SeaweedGrpc.getServiceDescriptor().getMethods()) {
             switch (String.valueOf(method.getBareMethodName())) {
-                case "SendHeartbeat" -> service.addMethod(
-                        SeaweedGrpc.getSendHeartbeatMethod(), ServerCalls.asyncBidiStreamingCall(this::redirectToLeader));
-                case "KeepConnected" -> service.addMethod(
-                        SeaweedGrpc.getKeepConnectedMethod(), ServerCalls.asyncBidiStreamingCall(this::sendLeader));
-                case "StreamAssign" -> service.addMethod(
-                        SeaweedGrpc.getStreamAssignMethod(), ServerCalls.asyncBidiStreamingCall(this::streamAssign));
-                case "LookupVolume" -> service.addMethod(
-                        SeaweedGrpc.getLookupVolumeMethod(), ServerCalls.asyncUnaryCall(this::lookup));
-                case "GetMasterConfiguration" -> service.addMethod(
-                        SeaweedGrpc.getGetMasterConfigurationMethod(), ServerCalls.asyncUnaryCall(this::configuration));
+                case "SendHeartbeat" ->
+                    service.addMethod(
+                            SeaweedGrpc.getSendHeartbeatMethod(),
+                            ServerCalls.asyncBidiStreamingCall(this::redirectToLeader));
+                case "KeepConnected" ->
+                    service.addMethod(
+                            SeaweedGrpc.getKeepConnectedMethod(), ServerCalls.asyncBidiStreamingCall(this::sendLeader));
+                case "StreamAssign" ->
+                    service.addMethod(
+                            SeaweedGrpc.getStreamAssignMethod(),
+                            ServerCalls.asyncBidiStreamingCall(this::streamAssign));
+                case "LookupVolume" ->
+                    service.addMethod(SeaweedGrpc.getLookupVolumeMethod(), ServerCalls.asyncUnaryCall(this::lookup));
+                case "GetMasterConfiguration" ->
+                    service.addMethod(
+                            SeaweedGrpc.getGetMasterConfigurationMethod(),
+                            ServerCalls.asyncUnaryCall(this::configuration));
                 case "Ping" -> service.addMethod(SeaweedGrpc.getPingMethod(), ServerCalls.asyncUnaryCall(this::ping));
                 default -> addForwarded(service, method);
             }
@@ -104,7 +120,9 @@ public final class FollowerService implements BindableService {
                 observer.onCompleted();
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
-                observer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
+                observer.onError(Status.UNAVAILABLE
+                        .withDescription("master is shutting down")
+                        .asRuntimeException());
             } catch (RuntimeException failed) {
                 observer.onError(GrpcResponses.failure(failed));
             }
@@ -127,8 +145,13 @@ public final class FollowerService implements BindableService {
         observer.onCompleted();
     }
 
-    private void configuration(GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> observer) {
-        String leader = responses.leadership().leader().map(ServerAddress::withBothPorts).orElse("");
+    private void configuration(
+            GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> observer) {
+        String leader = responses
+                .leadership()
+                .leader()
+                .map(ServerAddress::withBothPorts)
+                .orElse("");
         observer.onNext(configuration.toBuilder().setLeader(leader).build());
         observer.onCompleted();
     }
@@ -139,7 +162,10 @@ public final class FollowerService implements BindableService {
             return;
         }
         long nanos = EpochNanos.now(clock);
-        observer.onNext(PingResponse.newBuilder().setStartTimeNs(nanos).setStopTimeNs(nanos).build());
+        observer.onNext(PingResponse.newBuilder()
+                .setStartTimeNs(nanos)
+                .setStopTimeNs(nanos)
+                .build());
         observer.onCompleted();
     }
 
@@ -147,11 +173,14 @@ public final class FollowerService implements BindableService {
         Optional<ServerAddress> leader = responses.leadership().leader();
         // True if this master was just elected and its term has not started yet. The volume server then retries
         // immediately.
-        boolean aboutToLead = leader.filter(responses.leadership().address()::isSameServer).isPresent();
+        boolean aboutToLead =
+                leader.filter(responses.leadership().address()::isSameServer).isPresent();
         if (leader.isEmpty() || aboutToLead) {
             observer.onError(notLeader());
         } else {
-            observer.onNext(HeartbeatResponse.newBuilder().setLeader(leader.get().withBothPorts()).build());
+            observer.onNext(HeartbeatResponse.newBuilder()
+                    .setLeader(leader.get().withBothPorts())
+                    .build());
             observer.onCompleted();
         }
         return new DiscardingObserver<>();
@@ -163,14 +192,17 @@ public final class FollowerService implements BindableService {
             observer.onError(notLeader());
         } else {
             observer.onNext(KeepConnectedResponse.newBuilder()
-                    .setVolumeLocation(VolumeLocation.newBuilder().setLeader(leader.get().withBothPorts())).build());
+                    .setVolumeLocation(
+                            VolumeLocation.newBuilder().setLeader(leader.get().withBothPorts()))
+                    .build());
             observer.onCompleted();
         }
         return new DiscardingObserver<>();
     }
 
     private AssignStreamHandler streamAssign(StreamObserver<AssignResponse> observer) {
-        return new AssignStreamHandler(request -> forwarder.forward(SeaweedGrpc.getAssignMethod(), request, true), observer);
+        return new AssignStreamHandler(
+                request -> forwarder.forward(SeaweedGrpc.getAssignMethod(), request, true), observer);
     }
 
     private static StatusRuntimeException notLeader() {

@@ -57,15 +57,20 @@ public final class GrpcResponses {
             case AssignOutcome.Assigned(var first, var count, var locations) -> {
                 String fid = first.toString();
                 AssignResponse.Builder response = AssignResponse.newBuilder()
-                        .setFid(fid).setCount(count).setAuth(writeTokens.sign(fid, count)).setLocation(location(locations.getFirst()));
-                for (NodeLocation location : locations.subList(1, locations.size())) response.addReplicas(location(location));
+                        .setFid(fid)
+                        .setCount(count)
+                        .setAuth(writeTokens.sign(fid, count))
+                        .setLocation(location(locations.getFirst()));
+                for (NodeLocation location : locations.subList(1, locations.size()))
+                    response.addReplicas(location(location));
                 yield response.build();
             }
             case AssignOutcome.RetryLater(var reason, var _) -> throw status(Status.RESOURCE_EXHAUSTED, reason);
             case AssignOutcome.NotLeading() -> throw NotLeader.status().asRuntimeException();
             case AssignOutcome.UnknownDataCenter(var reason) -> throw status(Status.UNKNOWN, reason);
-            case AssignOutcome.Rejected(var reason, boolean noServers) -> throw (noServers ? ErrorCode.CLUSTER_UNAVAILABLE : ErrorCode.NO_SPACE)
-                    .asRuntimeException(Status.UNKNOWN.withDescription(reason));
+            case AssignOutcome.Rejected(var reason, boolean noServers) ->
+                throw (noServers ? ErrorCode.CLUSTER_UNAVAILABLE : ErrorCode.NO_SPACE)
+                        .asRuntimeException(Status.UNKNOWN.withDescription(reason));
         };
     }
 
@@ -77,9 +82,11 @@ public final class GrpcResponses {
     void checkGrown(Growth.Result result) {
         switch (result) {
             case Growth.Result.Grown(int volumes, var _, var shortfall) -> {
-                if (!shortfall.isEmpty()) throw status(Status.UNKNOWN, "only " + volumes + " volumes were created: " + shortfall);
+                if (!shortfall.isEmpty())
+                    throw status(Status.UNKNOWN, "only " + volumes + " volumes were created: " + shortfall);
             }
-            case Growth.Result.Running() -> throw status(Status.RESOURCE_EXHAUSTED, "volume creation is still in progress");
+            case Growth.Result.Running() ->
+                throw status(Status.RESOURCE_EXHAUSTED, "volume creation is still in progress");
             case Growth.Result.Failed(var reason) -> throw status(Status.UNKNOWN, reason);
             case Growth.Result.Impossible(var reason) -> throw status(Status.UNKNOWN, reason);
             case Growth.Result.NoSlots(var reason) -> throw status(Status.UNKNOWN, reason);

@@ -39,8 +39,12 @@ public final class HealthResponse {
      *     nothing does
      */
     public static ClusterHealth of(
-            LeadershipStatus leadership, Optional<LiveTopology> topology, List<KnownNames> filers, List<AutomaticRepair> repairs,
-            RepairInstructions overrides, String waitsFor) {
+            LeadershipStatus leadership,
+            Optional<LiveTopology> topology,
+            List<KnownNames> filers,
+            List<AutomaticRepair> repairs,
+            RepairInstructions overrides,
+            String waitsFor) {
         ClusterHealth.Builder health = ClusterHealth.newBuilder()
                 .setSelf(leadership.address().withBothPorts())
                 .setLeads(topology.isPresent())
@@ -58,26 +62,39 @@ public final class HealthResponse {
         leadership.masters().forEach(master -> health.addMasters(master(master)));
         List<LeadershipStatus.DownServer> down = leadership.down();
         health.setDownInAll(down.size());
-        down.stream().limit(MAX_SERVERS).forEach(server -> health.addDown(DownServer.newBuilder()
-                .setServer(server.url())
-                .setDataCenter(server.dataCenter())
-                .setRack(server.rack())
-                .setSinceEpochSeconds(server.since().getEpochSecond())
-                .setVolumes(server.volumes())));
+        down.stream()
+                .limit(MAX_SERVERS)
+                .forEach(server -> health.addDown(DownServer.newBuilder()
+                        .setServer(server.url())
+                        .setDataCenter(server.dataCenter())
+                        .setRack(server.rack())
+                        .setSinceEpochSeconds(server.since().getEpochSecond())
+                        .setVolumes(server.volumes())));
         topology.heldBack().stream().limit(MAX_SERVERS).forEach(node -> health.addHeldBack(heldBack(node)));
         health.addAllConflicts(topology.conflicts(MAX_CONFLICTS));
-        leadership.incomplete().stream().limit(MAX_SERVERS).map(server -> incomplete(server, topology))
-                .filter(server -> server.getVolumesInAll() > 0).forEach(health::addIncomplete);
+        leadership.incomplete().stream()
+                .limit(MAX_SERVERS)
+                .map(server -> incomplete(server, topology))
+                .filter(server -> server.getVolumesInAll() > 0)
+                .forEach(health::addIncomplete);
     }
 
     /** Omits volumes that have another replica: they are readable, and the missing replica is being restored. */
     private static IncompleteServer incomplete(LeadershipStatus.IncompleteServer server, LiveTopology topology) {
         List<MissingVolume> lost = server.missing().stream()
-                .filter(volume -> volume.getShardBits() != 0 || topology.locate(new VolumeId(volume.getVolumeId())).isEmpty()).toList();
+                .filter(volume -> volume.getShardBits() != 0
+                        || topology.locate(new VolumeId(volume.getVolumeId())).isEmpty())
+                .toList();
         return IncompleteServer.newBuilder()
                 .setServer(server.url())
-                .setSinceEpochSeconds(lost.stream().mapToLong(MissingVolume::getSinceEpochSeconds).min().orElse(0))
-                .addAllVolumes(lost.stream().limit(MAX_MISSING).map(MissingVolume::getVolumeId).toList())
+                .setSinceEpochSeconds(lost.stream()
+                        .mapToLong(MissingVolume::getSinceEpochSeconds)
+                        .min()
+                        .orElse(0))
+                .addAllVolumes(lost.stream()
+                        .limit(MAX_MISSING)
+                        .map(MissingVolume::getVolumeId)
+                        .toList())
                 .setVolumesInAll(lost.size())
                 .build();
     }

@@ -5,8 +5,8 @@ import dev.kelpfs.core.token.TokenKey;
 import dev.kelpfs.master.topology.VolumeLocator.Found;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.wire.master.LookupVolumeRequest;
-import dev.kelpfs.wire.master.LookupVolumeResponse.VolumeIdLocation;
 import dev.kelpfs.wire.master.LookupVolumeResponse;
+import dev.kelpfs.wire.master.LookupVolumeResponse.VolumeIdLocation;
 import io.grpc.StatusRuntimeException;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -25,7 +25,8 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
      */
     LookupVolumeResponse of(LookupVolumeRequest request) {
         LookupVolumeResponse.Builder response = LookupVolumeResponse.newBuilder();
-        request.getVolumeOrFileIdsList().forEach(id -> response.addVolumeIdLocations(locations(id, request.getCollection())));
+        request.getVolumeOrFileIdsList()
+                .forEach(id -> response.addVolumeIdLocations(locations(id, request.getCollection())));
         return response.build();
     }
 
@@ -55,7 +56,8 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
         try {
             id = VolumeId.parse(volume);
             // Reject larger numbers: truncated to 32 bits, they would refer to a different volume.
-            if (Long.parseUnsignedLong(volume) != id.value()) throw new IllegalArgumentException("volume id exceeds 32 bits: " + volume);
+            if (Long.parseUnsignedLong(volume) != id.value())
+                throw new IllegalArgumentException("volume id exceeds 32 bits: " + volume);
         } catch (IllegalArgumentException notANumber) {
             return entry.setError("Unknown volume id " + volume).build();
         }
@@ -66,8 +68,7 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
             }
             case Found.Unavailable unavailable -> entry.setError(unavailable.reason());
             case Found.NotFound() -> entry.setError("volume id " + volume + " not found");
-            case Found.Unknown(var reason) ->
-                    throw NotLeader.status(reason).asRuntimeException();
+            case Found.Unknown(var reason) -> throw NotLeader.status(reason).asRuntimeException();
         }
         return entry.build();
     }

@@ -55,7 +55,11 @@ public final class MasterFollowerService implements BindableService {
      * @param blockingExecutor runs calls that wait for a master
      */
     public MasterFollowerService(
-            FollowerVolumeMap volumes, TokenKey writeTokens, RpcChannels channels, InstantSource clock, Executor blockingExecutor) {
+            FollowerVolumeMap volumes,
+            TokenKey writeTokens,
+            RpcChannels channels,
+            InstantSource clock,
+            Executor blockingExecutor) {
         this.volumes = volumes;
         this.writeTokens = writeTokens;
         this.channels = channels;
@@ -69,15 +73,20 @@ public final class MasterFollowerService implements BindableService {
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(SeaweedGrpc.getServiceDescriptor());
         for (MethodDescriptor<?, ?> method : SeaweedGrpc.getServiceDescriptor().getMethods()) {
             switch (String.valueOf(method.getBareMethodName())) {
-                case "LookupVolume" -> service.addMethod(
-                        SeaweedGrpc.getLookupVolumeMethod(), ServerCalls.asyncUnaryCall(this::lookup));
+                case "LookupVolume" ->
+                    service.addMethod(SeaweedGrpc.getLookupVolumeMethod(), ServerCalls.asyncUnaryCall(this::lookup));
                 case "Ping" -> service.addMethod(SeaweedGrpc.getPingMethod(), ServerCalls.asyncUnaryCall(this::ping));
-                case "GetMasterConfiguration" -> service.addMethod(
-                        SeaweedGrpc.getGetMasterConfigurationMethod(), ServerCalls.asyncUnaryCall(this::configuration));
-                case "KeepConnected" -> service.addMethod(
-                        SeaweedGrpc.getKeepConnectedMethod(), ServerCalls.asyncBidiStreamingCall(this::sendLeader));
-                case "SendHeartbeat" -> service.addMethod(
-                        SeaweedGrpc.getSendHeartbeatMethod(), ServerCalls.asyncBidiStreamingCall(this::redirectToLeader));
+                case "GetMasterConfiguration" ->
+                    service.addMethod(
+                            SeaweedGrpc.getGetMasterConfigurationMethod(),
+                            ServerCalls.asyncUnaryCall(this::configuration));
+                case "KeepConnected" ->
+                    service.addMethod(
+                            SeaweedGrpc.getKeepConnectedMethod(), ServerCalls.asyncBidiStreamingCall(this::sendLeader));
+                case "SendHeartbeat" ->
+                    service.addMethod(
+                            SeaweedGrpc.getSendHeartbeatMethod(),
+                            ServerCalls.asyncBidiStreamingCall(this::redirectToLeader));
                 default -> addRejected(service, method);
             }
         }
@@ -85,17 +94,20 @@ public final class MasterFollowerService implements BindableService {
     }
 
     private <Q, A> void addRejected(ServerServiceDefinition.Builder service, MethodDescriptor<Q, A> method) {
-        service.addMethod(method, method.getType() == MethodDescriptor.MethodType.UNARY
-                ? ServerCalls.asyncUnaryCall((request, response) -> response.onError(notServed()))
-                : ServerCalls.asyncBidiStreamingCall(response -> {
-                    response.onError(notServed());
-                    return new DiscardingObserver<>();
-                }));
+        service.addMethod(
+                method,
+                method.getType() == MethodDescriptor.MethodType.UNARY
+                        ? ServerCalls.asyncUnaryCall((request, response) -> response.onError(notServed()))
+                        : ServerCalls.asyncBidiStreamingCall(response -> {
+                            response.onError(notServed());
+                            return new DiscardingObserver<>();
+                        }));
     }
 
     private void lookup(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> response) {
         Set<VolumeId> unknown = LookupResponses.requestedVolumes(request).stream()
-                .filter(volume -> !(volumes.find(volume) instanceof Found.Available)).collect(Collectors.toSet());
+                .filter(volume -> !(volumes.find(volume) instanceof Found.Available))
+                .collect(Collectors.toSet());
         if (unknown.isEmpty()) {
             respond(response, () -> cachedLookups.of(request));
             return;
@@ -103,7 +115,9 @@ public final class MasterFollowerService implements BindableService {
         blockingExecutor.execute(() -> respond(response, () -> {
             Function<VolumeId, Found> query = volumes.lookUp(unknown);
             return new LookupResponses(
-                    (volume, collection) -> unknown.contains(volume) ? query.apply(volume) : volumes.find(volume), writeTokens)
+                            (volume, collection) ->
+                                    unknown.contains(volume) ? query.apply(volume) : volumes.find(volume),
+                            writeTokens)
                     .of(request);
         }));
     }
@@ -132,26 +146,40 @@ public final class MasterFollowerService implements BindableService {
             return;
         }
         long nanos = EpochNanos.now(clock);
-        respond(response, () -> PingResponse.newBuilder().setStartTimeNs(nanos).setStopTimeNs(nanos).build());
+        respond(
+                response,
+                () -> PingResponse.newBuilder()
+                        .setStartTimeNs(nanos)
+                        .setStopTimeNs(nanos)
+                        .build());
     }
 
     /** Forwards the request to the leader; the response includes the leader's address. */
-    private void configuration(GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> response) {
+    private void configuration(
+            GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> response) {
         Optional<ServerAddress> leader = volumes.leader();
         if (leader.isEmpty()) response.onError(notServed());
         else {
-            blockingExecutor.execute(() -> respond(response, () -> SeaweedGrpc.newBlockingStub(channels.to(leader.get()))
-                    .withDeadlineAfter(CONFIGURATION_TIMEOUT_SECONDS, TimeUnit.SECONDS).getMasterConfiguration(request)));
+            blockingExecutor.execute(() -> respond(
+                    response,
+                    () -> SeaweedGrpc.newBlockingStub(channels.to(leader.get()))
+                            .withDeadlineAfter(CONFIGURATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                            .getMasterConfiguration(request)));
         }
     }
 
     private StreamObserver<Heartbeat> redirectToLeader(StreamObserver<HeartbeatResponse> response) {
-        return redirect(response, leader -> HeartbeatResponse.newBuilder().setLeader(leader).build());
+        return redirect(
+                response,
+                leader -> HeartbeatResponse.newBuilder().setLeader(leader).build());
     }
 
     private StreamObserver<KeepConnectedRequest> sendLeader(StreamObserver<KeepConnectedResponse> response) {
-        return redirect(response, leader -> KeepConnectedResponse.newBuilder()
-                .setVolumeLocation(VolumeLocation.newBuilder().setLeader(leader)).build());
+        return redirect(
+                response,
+                leader -> KeepConnectedResponse.newBuilder()
+                        .setVolumeLocation(VolumeLocation.newBuilder().setLeader(leader))
+                        .build());
     }
 
     private <Q, A> StreamObserver<Q> redirect(StreamObserver<A> response, Function<String, A> message) {
@@ -166,7 +194,7 @@ public final class MasterFollowerService implements BindableService {
 
     private StatusRuntimeException notServed() {
         String leader = volumes.leader().map(ServerAddress::http).orElse("one of " + volumes.masters());
-        return NotLeader.status(
-                "master.follower only serves lookups; send this request to a master: " + leader).asRuntimeException();
+        return NotLeader.status("master.follower only serves lookups; send this request to a master: " + leader)
+                .asRuntimeException();
     }
 }

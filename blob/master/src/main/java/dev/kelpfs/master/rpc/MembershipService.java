@@ -29,7 +29,8 @@ public final class MembershipService extends SeaweedImplBase {
     private final Supplier<List<ServerAddress>> members;
     private final MemberChanges changes;
 
-    public MembershipService(LeadershipStatus leadership, Supplier<List<ServerAddress>> members, MemberChanges changes) {
+    public MembershipService(
+            LeadershipStatus leadership, Supplier<List<ServerAddress>> members, MemberChanges changes) {
         this.leadership = leadership;
         this.members = members;
         this.changes = changes;
@@ -44,7 +45,8 @@ public final class MembershipService extends SeaweedImplBase {
                     .setId(member.withBothPorts())
                     .setAddress(member.grpc())
                     .setSuffrage("Voter")
-                    .setIsLeader(leadership.leader().filter(member::isSameServer).isPresent()));
+                    .setIsLeader(
+                            leadership.leader().filter(member::isSameServer).isPresent()));
         }
         observer.onNext(list.build());
         observer.onCompleted();
@@ -76,11 +78,17 @@ public final class MembershipService extends SeaweedImplBase {
     public void raftLeadershipTransfer(
             RaftLeadershipTransferRequest request, StreamObserver<RaftLeadershipTransferResponse> observer) {
         apply(observer, () -> {
-            String before = leadership.leader().map(ServerAddress::withBothPorts).orElse("");
-            boolean any = request.getTargetId().isEmpty() && request.getTargetAddress().isEmpty();
-            ServerAddress next = any ? changes.transfer()
+            String before =
+                    leadership.leader().map(ServerAddress::withBothPorts).orElse("");
+            boolean any = request.getTargetId().isEmpty()
+                    && request.getTargetAddress().isEmpty();
+            ServerAddress next = any
+                    ? changes.transfer()
                     : changes.transferTo(member(request.getTargetId(), request.getTargetAddress()));
-            return RaftLeadershipTransferResponse.newBuilder().setPreviousLeader(before).setNewLeader(next.withBothPorts()).build();
+            return RaftLeadershipTransferResponse.newBuilder()
+                    .setPreviousLeader(before)
+                    .setNewLeader(next.withBothPorts())
+                    .build();
         });
     }
 
@@ -90,12 +98,18 @@ public final class MembershipService extends SeaweedImplBase {
             observer.onNext(done);
             observer.onCompleted();
         } catch (IOException | IllegalStateException rejected) {
-            observer.onError(Status.FAILED_PRECONDITION.withDescription(String.valueOf(rejected.getMessage())).asRuntimeException());
+            observer.onError(Status.FAILED_PRECONDITION
+                    .withDescription(String.valueOf(rejected.getMessage()))
+                    .asRuntimeException());
         } catch (IllegalArgumentException invalid) {
-            observer.onError(Status.INVALID_ARGUMENT.withDescription(String.valueOf(invalid.getMessage())).asRuntimeException());
+            observer.onError(Status.INVALID_ARGUMENT
+                    .withDescription(String.valueOf(invalid.getMessage()))
+                    .asRuntimeException());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            observer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
+            observer.onError(Status.UNAVAILABLE
+                    .withDescription("master is shutting down")
+                    .asRuntimeException());
         }
     }
 
@@ -104,11 +118,14 @@ public final class MembershipService extends SeaweedImplBase {
      * derived using the default port offset.
      */
     private static ServerAddress member(String id, String grpcAddress) {
-        if (id.isEmpty() && grpcAddress.isEmpty()) throw new IllegalArgumentException("master id or address is required");
+        if (id.isEmpty() && grpcAddress.isEmpty())
+            throw new IllegalArgumentException("master id or address is required");
         if (grpcAddress.isEmpty()) return ServerAddress.parse(id);
         // Use the same number for both ports, because any port is valid for gRPC.
-        ServerAddress grpc = ServerAddress.parse(grpcAddress + "." + grpcAddress.substring(grpcAddress.lastIndexOf(':') + 1));
-        if (id.isEmpty()) return new ServerAddress(grpc.host(), grpc.grpcPort() - ServerAddress.GRPC_PORT_OFFSET, grpc.grpcPort());
+        ServerAddress grpc =
+                ServerAddress.parse(grpcAddress + "." + grpcAddress.substring(grpcAddress.lastIndexOf(':') + 1));
+        if (id.isEmpty())
+            return new ServerAddress(grpc.host(), grpc.grpcPort() - ServerAddress.GRPC_PORT_OFFSET, grpc.grpcPort());
         ServerAddress httpAddress = ServerAddress.parse(id);
         return new ServerAddress(httpAddress.host(), httpAddress.httpPort(), grpc.grpcPort());
     }

@@ -42,8 +42,12 @@ public final class Pings {
      * @param masters supplies all masters in the cluster; must not block
      */
     public Pings(
-            LeadershipStatus leadership, Supplier<List<ServerAddress>> masters, LiveTopology topology, ClusterMembers members,
-            RpcChannels channels, InstantSource clock) {
+            LeadershipStatus leadership,
+            Supplier<List<ServerAddress>> masters,
+            LiveTopology topology,
+            ClusterMembers members,
+            RpcChannels channels,
+            InstantSource clock) {
         this.leadership = leadership;
         this.masters = masters;
         this.topology = topology;
@@ -59,22 +63,29 @@ public final class Pings {
      */
     PingResponse ping(PingRequest request) {
         PingResponse.Builder response = PingResponse.newBuilder().setStartTimeNs(nanos());
-        if (!request.getTarget().isEmpty()) response.setRemoteTimeNs(remoteTime(request.getTargetType(), request.getTarget()));
+        if (!request.getTarget().isEmpty())
+            response.setRemoteTimeNs(remoteTime(request.getTargetType(), request.getTarget()));
         return response.setStopTimeNs(nanos()).build();
     }
 
     private long remoteTime(String type, String target) {
         try {
             return switch (type) {
-                case "volumeServer" -> VolumeServerGrpc.newBlockingStub(channelTo(volumeServer(target), type, target))
-                        .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
-                        .ping(dev.kelpfs.wire.volume.PingRequest.getDefaultInstance()).getStartTimeNs();
-                case "filer" -> SeaweedFilerGrpc.newBlockingStub(channelTo(member(type, target), type, target))
-                        .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
-                        .ping(dev.kelpfs.wire.filer.PingRequest.getDefaultInstance()).getStartTimeNs();
-                case "master" -> SeaweedGrpc.newBlockingStub(channelTo(master(target), type, target))
-                        .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
-                        .ping(PingRequest.getDefaultInstance()).getStartTimeNs();
+                case "volumeServer" ->
+                    VolumeServerGrpc.newBlockingStub(channelTo(volumeServer(target), type, target))
+                            .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
+                            .ping(dev.kelpfs.wire.volume.PingRequest.getDefaultInstance())
+                            .getStartTimeNs();
+                case "filer" ->
+                    SeaweedFilerGrpc.newBlockingStub(channelTo(member(type, target), type, target))
+                            .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
+                            .ping(dev.kelpfs.wire.filer.PingRequest.getDefaultInstance())
+                            .getStartTimeNs();
+                case "master" ->
+                    SeaweedGrpc.newBlockingStub(channelTo(master(target), type, target))
+                            .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
+                            .ping(PingRequest.getDefaultInstance())
+                            .getStartTimeNs();
                 // These servers have no ping RPC, so being registered is enough.
                 case "broker", "s3" -> {
                     if (member(type, target).isEmpty()) throw unknown(type, target);
@@ -84,7 +95,8 @@ public final class Pings {
             };
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) throw failed;
-            throw Status.UNKNOWN.withDescription("ping " + type + " " + target + ": " + GrpcStatusText.of(failed.getStatus()))
+            throw Status.UNKNOWN
+                    .withDescription("ping " + type + " " + target + ": " + GrpcStatusText.of(failed.getStatus()))
                     .asRuntimeException();
         }
     }
@@ -94,12 +106,16 @@ public final class Pings {
     }
 
     private Optional<ServerAddress> volumeServer(String target) {
-        return topology.locations().stream().map(VolumeServerCalls::address)
-                .filter(known -> matches(known, target)).findAny();
+        return topology.locations().stream()
+                .map(VolumeServerCalls::address)
+                .filter(known -> matches(known, target))
+                .findAny();
     }
 
     private Optional<ServerAddress> master(String target) {
-        return masters.get().stream().filter(known -> matches(known, target)).findAny()
+        return masters.get().stream()
+                .filter(known -> matches(known, target))
+                .findAny()
                 .or(() -> leadership.leader().filter(known -> matches(known, target)))
                 .or(() -> Optional.of(leadership.address()).filter(known -> matches(known, target)));
     }
@@ -110,7 +126,9 @@ public final class Pings {
 
     /** Returns whether the target refers to this server, comparing HTTP addresses. */
     private static boolean matches(ServerAddress known, String target) {
-        return parsed(target).filter(wanted -> wanted.http().equals(known.http())).isPresent();
+        return parsed(target)
+                .filter(wanted -> wanted.http().equals(known.http()))
+                .isPresent();
     }
 
     private static Optional<ServerAddress> parsed(String address) {
@@ -122,7 +140,10 @@ public final class Pings {
     }
 
     private static StatusRuntimeException unknown(String type, String target) {
-        return Status.INVALID_ARGUMENT.withDescription("no " + type + " " + target + " in this cluster; the target type must be filer, broker, s3, volumeServer or master, and the" + " target must be the address of a connected server")
+        return Status.INVALID_ARGUMENT
+                .withDescription("no " + type + " " + target
+                        + " in this cluster; the target type must be filer, broker, s3, volumeServer or master, and the"
+                        + " target must be the address of a connected server")
                 .asRuntimeException();
     }
 

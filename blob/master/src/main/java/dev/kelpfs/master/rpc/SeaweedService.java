@@ -87,9 +87,17 @@ public final class SeaweedService extends SeaweedImplBase {
      * @param configuration the configuration for servers and clients, without the leader's address
      */
     public record Parts(
-            Assigner assigner, AssignParameters.Defaults defaults, VolumeGrower grower, GrpcResponses responses,
-            HeartbeatStreams heartbeats, LocationSubscriptions watchers, TopologyListings listings, AdminOperations administration,
-            Pings pings, GetMasterConfigurationResponse configuration, Executor blockingExecutor) {}
+            Assigner assigner,
+            AssignParameters.Defaults defaults,
+            VolumeGrower grower,
+            GrpcResponses responses,
+            HeartbeatStreams heartbeats,
+            LocationSubscriptions watchers,
+            TopologyListings listings,
+            AdminOperations administration,
+            Pings pings,
+            GetMasterConfigurationResponse configuration,
+            Executor blockingExecutor) {}
 
     public SeaweedService(Parts parts) {
         this.parts = parts;
@@ -125,7 +133,9 @@ public final class SeaweedService extends SeaweedImplBase {
             respond(observer, parts.responses.assigned(parts.assigner.assign(options, Context.current()::isCancelled)));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            observer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
+            observer.onError(Status.UNAVAILABLE
+                    .withDescription("master is shutting down")
+                    .asRuntimeException());
         } catch (RuntimeException failed) {
             observer.onError(GrpcResponses.failure(failed));
         }
@@ -133,10 +143,13 @@ public final class SeaweedService extends SeaweedImplBase {
 
     @Override
     public StreamObserver<AssignRequest> streamAssign(StreamObserver<AssignResponse> observer) {
-        return new AssignStreamHandler(request -> {
-            parts.responses.checkLeader();
-            return parts.responses.assigned(parts.assigner.assign(parameters(request).read(parts.defaults), Context.current()::isCancelled));
-        }, observer);
+        return new AssignStreamHandler(
+                request -> {
+                    parts.responses.checkLeader();
+                    return parts.responses.assigned(parts.assigner.assign(
+                            parameters(request).read(parts.defaults), Context.current()::isCancelled));
+                },
+                observer);
     }
 
     @Override
@@ -190,7 +203,8 @@ public final class SeaweedService extends SeaweedImplBase {
     }
 
     @Override
-    public void collectionStatistics(CollectionStatisticsRequest request, StreamObserver<CollectionStatisticsResponse> observer) {
+    public void collectionStatistics(
+            CollectionStatisticsRequest request, StreamObserver<CollectionStatisticsResponse> observer) {
         onLeader(observer, () -> parts.listings.collectionStatistics());
     }
 
@@ -215,7 +229,8 @@ public final class SeaweedService extends SeaweedImplBase {
     }
 
     @Override
-    public void volumeMarkReadonly(VolumeMarkReadonlyRequest request, StreamObserver<VolumeMarkReadonlyResponse> observer) {
+    public void volumeMarkReadonly(
+            VolumeMarkReadonlyRequest request, StreamObserver<VolumeMarkReadonlyResponse> observer) {
         onLeader(observer, () -> parts.administration.markReadOnly(request));
     }
 
@@ -225,28 +240,37 @@ public final class SeaweedService extends SeaweedImplBase {
     }
 
     @Override
-    public void releaseAdminToken(ReleaseAdminTokenRequest request, StreamObserver<ReleaseAdminTokenResponse> observer) {
+    public void releaseAdminToken(
+            ReleaseAdminTokenRequest request, StreamObserver<ReleaseAdminTokenResponse> observer) {
         onLeader(observer, () -> parts.administration.release(request));
     }
 
     @Override
-    public void getAdminLockStatus(GetAdminLockStatusRequest request, StreamObserver<GetAdminLockStatusResponse> observer) {
+    public void getAdminLockStatus(
+            GetAdminLockStatusRequest request, StreamObserver<GetAdminLockStatusResponse> observer) {
         onLeader(observer, () -> parts.administration.lockStatus(request));
     }
 
     @Override
     public void getMasterConfiguration(
             GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> observer) {
-        String leader = parts.responses.leadership().leader().map(ServerAddress::withBothPorts).orElse("");
+        String leader = parts.responses
+                .leadership()
+                .leader()
+                .map(ServerAddress::withBothPorts)
+                .orElse("");
         respond(observer, parts.configuration.toBuilder().setLeader(leader).build());
     }
 
     @Override
     public void listClusterNodes(ListClusterNodesRequest request, StreamObserver<ListClusterNodesResponse> observer) {
-        respond(observer, ListClusterNodesResponse.newBuilder()
-                .addAllClusterNodes(parts.watchers.members().list(
-                        request.getClientType(), request.getFilerGroup(), request.getLimit()))
-                .build());
+        respond(
+                observer,
+                ListClusterNodesResponse.newBuilder()
+                        .addAllClusterNodes(parts.watchers
+                                .members()
+                                .list(request.getClientType(), request.getFilerGroup(), request.getLimit()))
+                        .build());
     }
 
     @Override
@@ -271,7 +295,9 @@ public final class SeaweedService extends SeaweedImplBase {
             respond(observer, work.respond());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            observer.onError(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
+            observer.onError(Status.UNAVAILABLE
+                    .withDescription("master is shutting down")
+                    .asRuntimeException());
         } catch (RuntimeException failed) {
             observer.onError(GrpcResponses.failure(failed));
         }
@@ -284,15 +310,33 @@ public final class SeaweedService extends SeaweedImplBase {
 
     private static AssignParameters parameters(AssignRequest request) {
         return new AssignParameters(
-                request.getCount(), request.getCollection(), request.getReplication(), request.getTtl(), request.getDiskType(),
-                request.getDataCenter(), request.getRack(), request.getDataNode(), Math.max(0, request.getExpectedDataSize()),
-                Math.max(0, request.getWritableVolumeCount()), OptionalLong.empty(), request.getMemoryMapMaxSizeMb());
+                request.getCount(),
+                request.getCollection(),
+                request.getReplication(),
+                request.getTtl(),
+                request.getDiskType(),
+                request.getDataCenter(),
+                request.getRack(),
+                request.getDataNode(),
+                Math.max(0, request.getExpectedDataSize()),
+                Math.max(0, request.getWritableVolumeCount()),
+                OptionalLong.empty(),
+                request.getMemoryMapMaxSizeMb());
     }
 
     private static AssignParameters parameters(VolumeGrowRequest request) {
         return new AssignParameters(
-                1, request.getCollection(), request.getReplication(), request.getTtl(), request.getDiskType(),
-                request.getDataCenter(), request.getRack(), request.getDataNode(), 0, request.getWritableVolumeCount(),
-                OptionalLong.empty(), request.getMemoryMapMaxSizeMb());
+                1,
+                request.getCollection(),
+                request.getReplication(),
+                request.getTtl(),
+                request.getDiskType(),
+                request.getDataCenter(),
+                request.getRack(),
+                request.getDataNode(),
+                0,
+                request.getWritableVolumeCount(),
+                OptionalLong.empty(),
+                request.getMemoryMapMaxSizeMb());
     }
 }

@@ -64,8 +64,12 @@ public final class TopologyListings {
      * @param absentEcCollections supplies the collections with erasure-coded volumes on disconnected servers
      */
     public TopologyListings(
-            LiveTopology topology, VolumeLocator locator, Supplier<SortedSet<String>> absentCollections,
-            Supplier<SortedSet<String>> absentEcCollections, long sizeLimitBytes, ReplicaPlacement defaultReplication) {
+            LiveTopology topology,
+            VolumeLocator locator,
+            Supplier<SortedSet<String>> absentCollections,
+            Supplier<SortedSet<String>> absentEcCollections,
+            long sizeLimitBytes,
+            ReplicaPlacement defaultReplication) {
         this.topology = topology;
         this.locator = locator;
         this.absentCollections = absentCollections;
@@ -125,15 +129,20 @@ public final class TopologyListings {
         return response.build();
     }
 
-    private static CollectionStatistics.Builder sum(SortedMap<String, CollectionStatistics.Builder> sums, String collection) {
-        return sums.computeIfAbsent(collection, name -> CollectionStatistics.newBuilder().setCollection(name));
+    private static CollectionStatistics.Builder sum(
+            SortedMap<String, CollectionStatistics.Builder> sums, String collection) {
+        return sums.computeIfAbsent(
+                collection, name -> CollectionStatistics.newBuilder().setCollection(name));
     }
 
     /** Returns capacity and usage totals. Source: docs/protocol/master.md, Statistics. */
     StatisticsResponse statistics(StatisticsRequest request) {
-        ReplicaPlacement replication =
-                request.getReplication().isEmpty() ? defaultReplication : ReplicaPlacement.parse(request.getReplication());
-        long slots = topology.describe(NO_VOLUMES).getDiskInfosMap().values().stream().mapToLong(DiskInfo::getMaxVolumeCount).sum();
+        ReplicaPlacement replication = request.getReplication().isEmpty()
+                ? defaultReplication
+                : ReplicaPlacement.parse(request.getReplication());
+        long slots = topology.describe(NO_VOLUMES).getDiskInfosMap().values().stream()
+                .mapToLong(DiskInfo::getMaxVolumeCount)
+                .sum();
         long total = slots * sizeLimitBytes;
         UsageTotals all = usageTotals(name -> true);
         UsageTotals selected = request.getCollection().isEmpty() ? all : usageTotals(request.getCollection()::equals);
@@ -142,7 +151,8 @@ public final class TopologyListings {
                 .setUsedSize(selected.bytes)
                 .setFileCount(selected.files)
                 .setLogicalUsedSize(selected.logicalBytes)
-                .setLogicalTotalSize(selected.logicalBytes + Math.max(0, total - all.bytes) / replication.replicaCount())
+                .setLogicalTotalSize(
+                        selected.logicalBytes + Math.max(0, total - all.bytes) / replication.replicaCount())
                 .build();
     }
 
@@ -153,15 +163,26 @@ public final class TopologyListings {
     private record UsageTotals(long bytes, long files, long logicalBytes) {}
 
     private UsageTotals usageTotals(Predicate<String> selected) {
-        List<CollectionSummary.Usage> normal =
-                topology.collections(selected).stream().flatMap(summary -> summary.layouts().stream()).toList();
-        List<EcUsage> ecVolumes = topology.ecUsage().stream().filter(volume -> selected.test(volume.collection())).toList();
+        List<CollectionSummary.Usage> normal = topology.collections(selected).stream()
+                .flatMap(summary -> summary.layouts().stream())
+                .toList();
+        List<EcUsage> ecVolumes = topology.ecUsage().stream()
+                .filter(volume -> selected.test(volume.collection()))
+                .toList();
         return new UsageTotals(
-                normal.stream().mapToLong(CollectionSummary.Usage::physicalLiveBytes).sum()
+                normal.stream()
+                                .mapToLong(CollectionSummary.Usage::physicalLiveBytes)
+                                .sum()
                         + ecVolumes.stream().mapToLong(EcUsage::allBytes).sum(),
-                normal.stream().mapToLong(CollectionSummary.Usage::physicalLiveFiles).sum()
-                        + ecVolumes.stream().mapToLong(volume -> Math.max(0, volume.files() - volume.deletedFiles())).sum(),
-                normal.stream().mapToLong(usage -> usage.logicalBytes() - usage.logicalDeletedBytes()).sum()
+                normal.stream()
+                                .mapToLong(CollectionSummary.Usage::physicalLiveFiles)
+                                .sum()
+                        + ecVolumes.stream()
+                                .mapToLong(volume -> Math.max(0, volume.files() - volume.deletedFiles()))
+                                .sum(),
+                normal.stream()
+                                .mapToLong(usage -> usage.logicalBytes() - usage.logicalDeletedBytes())
+                                .sum()
                         + ecVolumes.stream().mapToLong(EcUsage::dataBytes).sum());
     }
 
@@ -175,10 +196,13 @@ public final class TopologyListings {
         VolumeId volume = new VolumeId(volumeId);
         Map<Integer, List<NodeLocation>> locations = volumeId == 0 ? Map.of() : topology.ecShards(volume);
         if (locations.isEmpty()) throw shardsError(volume);
-        LookupEcVolumeResponse.Builder response = LookupEcVolumeResponse.newBuilder().setVolumeId(volumeId);
+        LookupEcVolumeResponse.Builder response =
+                LookupEcVolumeResponse.newBuilder().setVolumeId(volumeId);
         for (int shard = 0; shard < MAX_SHARDS; shard++) {
             EcShardIdLocation.Builder entry = EcShardIdLocation.newBuilder().setShardId(shard);
-            locations.getOrDefault(shard, List.of()).forEach(location -> entry.addLocations(GrpcResponses.location(location)));
+            locations
+                    .getOrDefault(shard, List.of())
+                    .forEach(location -> entry.addLocations(GrpcResponses.location(location)));
             response.addShardIdLocations(entry);
         }
         return response.build();
@@ -187,7 +211,8 @@ public final class TopologyListings {
     private StatusRuntimeException shardsError(VolumeId volume) {
         return locator.find(volume, "") instanceof Found.Unavailable(var reason)
                 ? Status.UNKNOWN.withDescription(reason).asRuntimeException()
-                : ErrorCode.VOLUME_NOT_FOUND.asRuntimeException(Status.UNKNOWN.withDescription("ec volume " + volume + " not found"));
+                : ErrorCode.VOLUME_NOT_FOUND.asRuntimeException(
+                        Status.UNKNOWN.withDescription("ec volume " + volume + " not found"));
     }
 
     /**
@@ -202,11 +227,25 @@ public final class TopologyListings {
                 for (DataNodeInfo.Builder node : rack.getDataNodeInfosBuilderList()) {
                     for (String type : List.copyOf(node.getDiskInfosMap().keySet())) {
                         DiskInfo disk = node.getDiskInfosOrThrow(type);
-                        node.putDiskInfos(type, disk.toBuilder().clearVolumeInfos().clearEcShardInfos().build());
+                        node.putDiskInfos(
+                                type,
+                                disk.toBuilder()
+                                        .clearVolumeInfos()
+                                        .clearEcShardInfos()
+                                        .build());
                         VolumeListStreamResponse.Builder template = VolumeListStreamResponse.newBuilder()
-                                .setDataCenter(center.getId()).setRack(rack.getId()).setDataNode(node.getId()).setDiskType(type);
-                        batches(disk.getVolumeInfosList()).forEach(batch -> pieces.add(template.clone().addAllVolumeInfos(batch).build()));
-                        batches(disk.getEcShardInfosList()).forEach(batch -> pieces.add(template.clone().addAllEcShardInfos(batch).build()));
+                                .setDataCenter(center.getId())
+                                .setRack(rack.getId())
+                                .setDataNode(node.getId())
+                                .setDiskType(type);
+                        batches(disk.getVolumeInfosList())
+                                .forEach(batch -> pieces.add(template.clone()
+                                        .addAllVolumeInfos(batch)
+                                        .build()));
+                        batches(disk.getEcShardInfosList())
+                                .forEach(batch -> pieces.add(template.clone()
+                                        .addAllEcShardInfos(batch)
+                                        .build()));
                     }
                 }
             }
@@ -217,7 +256,8 @@ public final class TopologyListings {
 
     private static <T> List<List<T>> batches(List<T> all) {
         List<List<T>> batches = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += BATCH_SIZE) batches.add(all.subList(from, Math.min(all.size(), from + BATCH_SIZE)));
+        for (int from = 0; from < all.size(); from += BATCH_SIZE)
+            batches.add(all.subList(from, Math.min(all.size(), from + BATCH_SIZE)));
         return batches;
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class ChangeSignal {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced;
+
     @GuardedBy("lock")
     private long version;
 

@@ -1,6 +1,5 @@
 package dev.kelpfs.master.topology;
 
-import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -20,8 +19,16 @@ public record CollectionSummary(String collection, List<Usage> layouts) {
      * @param replicas total number of replicas across all volumes
      */
     public record Usage(
-            LayoutKey key, long volumes, long replicas, long logicalBytes, long physicalBytes, long logicalFiles,
-            long logicalDeletedFiles, long logicalDeletedBytes, long physicalLiveBytes, long physicalLiveFiles) {}
+            LayoutKey key,
+            long volumes,
+            long replicas,
+            long logicalBytes,
+            long physicalBytes,
+            long logicalFiles,
+            long logicalDeletedFiles,
+            long logicalDeletedBytes,
+            long physicalLiveBytes,
+            long physicalLiveFiles) {}
 
     public CollectionSummary {
         layouts = List.copyOf(layouts);
@@ -31,9 +38,12 @@ public record CollectionSummary(String collection, List<Usage> layouts) {
         SortedMap<String, List<Usage>> byCollection = new TreeMap<>();
         for (Layout layout : topology.layouts()) {
             String name = layout.key.collection().text();
-            if (included.test(name)) byCollection.computeIfAbsent(name, _ -> new ArrayList<>()).add(usage(layout));
+            if (included.test(name))
+                byCollection.computeIfAbsent(name, _ -> new ArrayList<>()).add(usage(layout));
         }
-        return byCollection.entrySet().stream().map(entry -> new CollectionSummary(entry.getKey(), entry.getValue())).toList();
+        return byCollection.entrySet().stream()
+                .map(entry -> new CollectionSummary(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     private static Usage usage(Layout layout) {
@@ -59,7 +69,16 @@ public record CollectionSummary(String collection, List<Usage> layouts) {
             deletedFiles += largest.deletedFiles;
             deletedBytes += Math.min(largest.deletedBytes, largest.bytes);
         }
-        return new Usage(layout.key, layout.volumes.size(), replicas, logicalBytes, allBytes, files, deletedFiles, deletedBytes,
-                liveBytes, liveFiles);
+        return new Usage(
+                layout.key,
+                layout.volumes.size(),
+                replicas,
+                logicalBytes,
+                allBytes,
+                files,
+                deletedFiles,
+                deletedBytes,
+                liveBytes,
+                liveFiles);
     }
 }

@@ -29,12 +29,14 @@ final class EcShards {
 
     /** Replaces all shards with those from the registry, which records neither sizes nor disks. */
     void setRegistered(Collection<RegisteredShards> registered) {
-        set(registered.stream().map(shards -> VolumeEcShardInformationMessage.newBuilder()
-                .setId(shards.getVolumeId())
-                .setCollection(shards.getCollection())
-                .setEcIndexBits(shards.getShardBits())
-                .setDiskType(shards.getDiskType())
-                .build()).toList());
+        set(registered.stream()
+                .map(shards -> VolumeEcShardInformationMessage.newBuilder()
+                        .setId(shards.getVolumeId())
+                        .setCollection(shards.getCollection())
+                        .setEcIndexBits(shards.getShardBits())
+                        .setDiskType(shards.getDiskType())
+                        .build())
+                .toList());
     }
 
     /** Returns the expected registry entries for these shards, by volume id. */
@@ -48,26 +50,38 @@ final class EcShards {
                     .setShardBits(info.getEcIndexBits())
                     .setDiskType(info.getDiskType())
                     .build();
-            volumes.merge(info.getId(), shards, (first, more) ->
-                    first.toBuilder().setShardBits(first.getShardBits() | more.getShardBits()).build());
+            volumes.merge(
+                    info.getId(),
+                    shards,
+                    (first, more) -> first.toBuilder()
+                            .setShardBits(first.getShardBits() | more.getShardBits())
+                            .build());
         }
         return volumes;
     }
 
     void add(VolumeEcShardInformationMessage added) {
-        byVolumeAndDisk.merge(key(added), added, (old, now) ->
-                now.toBuilder().setEcIndexBits(old.getEcIndexBits() | now.getEcIndexBits()).build());
+        byVolumeAndDisk.merge(
+                key(added),
+                added,
+                (old, now) -> now.toBuilder()
+                        .setEcIndexBits(old.getEcIndexBits() | now.getEcIndexBits())
+                        .build());
     }
 
     void remove(VolumeEcShardInformationMessage removed) {
         byVolumeAndDisk.computeIfPresent(key(removed), (_, old) -> {
             int remaining = old.getEcIndexBits() & ~removed.getEcIndexBits();
-            return remaining == 0 ? null : old.toBuilder().setEcIndexBits(remaining).build();
+            return remaining == 0
+                    ? null
+                    : old.toBuilder().setEcIndexBits(remaining).build();
         });
     }
 
     long count(DiskType type) {
-        return of(type).stream().mapToLong(info -> Integer.bitCount(info.getEcIndexBits())).sum();
+        return of(type).stream()
+                .mapToLong(info -> Integer.bitCount(info.getEcIndexBits()))
+                .sum();
     }
 
     List<VolumeEcShardInformationMessage> of(DiskType type) {
@@ -96,7 +110,8 @@ final class EcShards {
     int bits(int volumeId) {
         long first = (long) volumeId << Integer.SIZE;
         int bits = 0;
-        for (VolumeEcShardInformationMessage info : byVolumeAndDisk.subMap(first, true, first | 0xffff_ffffL, true).values()) {
+        for (VolumeEcShardInformationMessage info :
+                byVolumeAndDisk.subMap(first, true, first | 0xffff_ffffL, true).values()) {
             bits |= info.getEcIndexBits();
         }
         return bits;
@@ -106,14 +121,17 @@ final class EcShards {
     Optional<String> collection(int volumeId) {
         long first = (long) volumeId << Integer.SIZE;
         return byVolumeAndDisk.subMap(first, true, first | 0xffff_ffffL, true).values().stream()
-                .map(VolumeEcShardInformationMessage::getCollection).findFirst();
+                .map(VolumeEcShardInformationMessage::getCollection)
+                .findFirst();
     }
 
     /** Returns when the volume's shards on this server were encoded, or 0 if unknown. */
     long encodeEpochNanos(int volumeId) {
         long first = (long) volumeId << Integer.SIZE;
         return byVolumeAndDisk.subMap(first, true, first | 0xffff_ffffL, true).values().stream()
-                .mapToLong(VolumeEcShardInformationMessage::getEncodeTsNs).max().orElse(0);
+                .mapToLong(VolumeEcShardInformationMessage::getEncodeTsNs)
+                .max()
+                .orElse(0);
     }
 
     /** Returns the servers that hold each of a volume's shards, by shard id. */
@@ -121,7 +139,9 @@ final class EcShards {
         SortedMap<Integer, List<NodeLocation>> locations = new TreeMap<>();
         for (Node node : nodes) {
             for (int remaining = node.ecShards.bits(volumeId); remaining != 0; remaining &= remaining - 1) {
-                locations.computeIfAbsent(Integer.numberOfTrailingZeros(remaining), _ -> new ArrayList<>()).add(node.location);
+                locations
+                        .computeIfAbsent(Integer.numberOfTrailingZeros(remaining), _ -> new ArrayList<>())
+                        .add(node.location);
             }
         }
         return locations;

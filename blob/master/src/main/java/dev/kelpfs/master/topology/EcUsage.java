@@ -27,7 +27,9 @@ public record EcUsage(String collection, int volumeId, long dataBytes, long allB
                 byVolume.computeIfAbsent(info.getId(), _ -> new ArrayList<>()).add(info);
             }
         }
-        return byVolume.entrySet().stream().map(entry -> of(entry.getKey(), entry.getValue())).toList();
+        return byVolume.entrySet().stream()
+                .map(entry -> of(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     private static EcUsage of(int volumeId, List<VolumeEcShardInformationMessage> reports) {
@@ -37,7 +39,9 @@ public record EcUsage(String collection, int volumeId, long dataBytes, long allB
         long deletedFiles = 0;
         for (VolumeEcShardInformationMessage report : reports) {
             int index = 0;
-            for (int left = report.getEcIndexBits(); left != 0 && index < report.getShardSizesCount(); left &= left - 1) {
+            for (int left = report.getEcIndexBits();
+                    left != 0 && index < report.getShardSizesCount();
+                    left &= left - 1) {
                 int shard = Integer.numberOfTrailingZeros(left);
                 long bytes = report.getShardSizes(index++);
                 allBytes += bytes;
@@ -46,7 +50,12 @@ public record EcUsage(String collection, int volumeId, long dataBytes, long allB
             files = Math.max(files, report.getFileCount());
             deletedFiles = Math.max(deletedFiles, report.getDeleteCount());
         }
-        return new EcUsage(reports.getFirst().getCollection(), volumeId,
-                dataBytes.values().stream().mapToLong(Long::longValue).sum(), allBytes, files, deletedFiles);
+        return new EcUsage(
+                reports.getFirst().getCollection(),
+                volumeId,
+                dataBytes.values().stream().mapToLong(Long::longValue).sum(),
+                allBytes,
+                files,
+                deletedFiles);
     }
 }

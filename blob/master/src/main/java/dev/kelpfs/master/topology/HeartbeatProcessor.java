@@ -56,21 +56,32 @@ final class HeartbeatProcessor {
     }
 
     private static boolean isShutdown(Heartbeat heartbeat) {
-        return heartbeat.getHasNoVolumes() && heartbeat.getLocationUuidsCount() == 0 && heartbeat.getMaxVolumeCountsCount() == 0;
+        return heartbeat.getHasNoVolumes()
+                && heartbeat.getLocationUuidsCount() == 0
+                && heartbeat.getMaxVolumeCountsCount() == 0;
     }
 
-    private HeartbeatOutcome connect(HeartbeatSession stream, Heartbeat heartbeat, long nowNanos, TopologyEffects effects) {
+    private HeartbeatOutcome connect(
+            HeartbeatSession stream, Heartbeat heartbeat, long nowNanos, TopologyEffects effects) {
         if (!isFullVolumeReport(heartbeat)) {
-            return new HeartbeatOutcome.Rejected("the first heartbeat on a stream must list all volumes or report that there are none");
+            return new HeartbeatOutcome.Rejected(
+                    "the first heartbeat on a stream must list all volumes or report that there are none");
         }
         NodeLocation location;
         String id = heartbeat.getId().strip();
         try {
-            int grpcPort = heartbeat.getGrpcPort() == 0 ? heartbeat.getPort() + ServerAddress.GRPC_PORT_OFFSET : heartbeat.getGrpcPort();
+            int grpcPort = heartbeat.getGrpcPort() == 0
+                    ? heartbeat.getPort() + ServerAddress.GRPC_PORT_OFFSET
+                    : heartbeat.getGrpcPort();
             String url = new ServerAddress(heartbeat.getIp(), heartbeat.getPort(), grpcPort).http();
             if (id.isEmpty()) id = url;
-            location = new NodeLocation(id, url, orDefault(heartbeat.getPublicUrl(), url), grpcPort,
-                    orDefault(heartbeat.getDataCenter(), DEFAULT_DATA_CENTER), orDefault(heartbeat.getRack(), DEFAULT_RACK));
+            location = new NodeLocation(
+                    id,
+                    url,
+                    orDefault(heartbeat.getPublicUrl(), url),
+                    grpcPort,
+                    orDefault(heartbeat.getDataCenter(), DEFAULT_DATA_CENTER),
+                    orDefault(heartbeat.getRack(), DEFAULT_RACK));
         } catch (IllegalArgumentException badAddress) {
             return new HeartbeatOutcome.Rejected("invalid address in heartbeat: " + badAddress.getMessage());
         }
@@ -85,16 +96,19 @@ final class HeartbeatProcessor {
             if (other.id.equals(id) || other.location.url().equals(location.url())) continue;
             // The unconfirmed node may be this same server under its old address.
             if (other.liveness != NodeLiveness.CONFIRMED) continue;
-            List<String> shared = directoryIds.stream().filter(other.directoryIds::contains).toList();
+            List<String> shared =
+                    directoryIds.stream().filter(other.directoryIds::contains).toList();
             if (!shared.isEmpty()) return Optional.of(new HeartbeatOutcome.DuplicateDirectories(shared, other.id));
         }
         return Optional.empty();
     }
 
-    private HeartbeatOutcome apply(Node node, Heartbeat heartbeat, boolean isFirst, long nowNanos, TopologyEffects effects) {
+    private HeartbeatOutcome apply(
+            Node node, Heartbeat heartbeat, boolean isFirst, long nowNanos, TopologyEffects effects) {
         topology.heartbeatReceived(node, nowNanos, effects);
         if (isFirst) node.stream.startedNanos = nowNanos;
-        else if (!node.stream.isEstablished && nowNanos - node.stream.startedNanos >= ESTABLISHED_NANOS) markEstablished(node, effects);
+        else if (!node.stream.isEstablished && nowNanos - node.stream.startedNanos >= ESTABLISHED_NANOS)
+            markEstablished(node, effects);
         node.disks.update(heartbeat);
         if (heartbeat.getLocationUuidsCount() > 0 && !node.directoryIds.equals(heartbeat.getLocationUuidsList())) {
             node.directoryIds = List.copyOf(heartbeat.getLocationUuidsList());
@@ -128,9 +142,12 @@ final class HeartbeatProcessor {
     private void checkFileKeys(Node node, Heartbeat heartbeat) {
         boolean countable = heartbeat.getMaxFileKey() >= 0 && heartbeat.getMaxFileKey() <= MAX_COUNTED_KEY;
         if (countable || !node.unassignableReason.isEmpty()) return;
-        node.unassignableReason = "holds file key " + Long.toUnsignedString(heartbeat.getMaxFileKey()) + ", which is near or above 2^63";
-        LOG.warn("Stopped assigning files to {}: {}. Find the volume and delete the file, then restart the server",
-                node.id, node.unassignableReason);
+        node.unassignableReason =
+                "holds file key " + Long.toUnsignedString(heartbeat.getMaxFileKey()) + ", which is near or above 2^63";
+        LOG.warn(
+                "Stopped assigning files to {}: {}. Find the volume and delete the file, then restart the server",
+                node.id,
+                node.unassignableReason);
         node.replicas.values().forEach(replica -> topology.markChanged(replica.volume));
     }
 
@@ -146,7 +163,8 @@ final class HeartbeatProcessor {
             VolumeInformationMessage info = toVolumeInformation(added);
             Replica known = node.replicas.get(added.getId());
             // The short form carries no sizes, so keep the known ones.
-            if (known == null || !known.reported || known.diskId() != added.getDiskId()) report(node, info, nowNanos, effects);
+            if (known == null || !known.reported || known.diskId() != added.getDiskId())
+                report(node, info, nowNanos, effects);
         }
         for (VolumeShortInformationMessage deleted : heartbeat.getDeletedVolumesList()) {
             if (newIds.contains(deleted.getId())) continue;
@@ -156,7 +174,8 @@ final class HeartbeatProcessor {
             else markDeleted(node, deleted.getId());
             effects.registryDiffers(node.id);
         }
-        for (VolumeInformationMessage changed : heartbeat.getChangedVolumesList()) report(node, changed, nowNanos, effects);
+        for (VolumeInformationMessage changed : heartbeat.getChangedVolumesList())
+            report(node, changed, nowNanos, effects);
         return isFullVolumeReport(heartbeat) && applyFullList(node, heartbeat, nowNanos, effects);
     }
 
@@ -198,7 +217,11 @@ final class HeartbeatProcessor {
         try {
             replica = topology.putReplica(node, info, effects);
         } catch (IllegalArgumentException unusable) {
-            LOG.warn("Ignoring volume {} on {}: {}", Integer.toUnsignedString(info.getId()), node.id, unusable.getMessage());
+            LOG.warn(
+                    "Ignoring volume {} on {}: {}",
+                    Integer.toUnsignedString(info.getId()),
+                    node.id,
+                    unusable.getMessage());
             return;
         }
         node.unserved.remove(info.getId());
@@ -219,26 +242,34 @@ final class HeartbeatProcessor {
             node.stream.hasReportedShards = true;
             effects.registryDiffers(node.id);
         }
-        heartbeat.getDeletedEcShardsList().forEach(shards ->
-                topology.deletions.addShards(node.id, shards.getId(), shards.getEcIndexBits()));
+        heartbeat
+                .getDeletedEcShardsList()
+                .forEach(shards -> topology.deletions.addShards(node.id, shards.getId(), shards.getEcIndexBits()));
         Stream.concat(heartbeat.getNewEcShardsList().stream(), heartbeat.getEcShardsList().stream())
                 .forEach(shards -> topology.deletions.revokeShards(node.id, shards.getId(), shards.getEcIndexBits()));
-        topology.changeShards(node, shards -> {
-            usable(node, heartbeat.getNewEcShardsList()).forEach(shards::add);
-            heartbeat.getDeletedEcShardsList().forEach(shards::remove);
-            if (complete) shards.set(usable(node, heartbeat.getEcShardsList()));
-        }, effects);
+        topology.changeShards(
+                node,
+                shards -> {
+                    usable(node, heartbeat.getNewEcShardsList()).forEach(shards::add);
+                    heartbeat.getDeletedEcShardsList().forEach(shards::remove);
+                    if (complete) shards.set(usable(node, heartbeat.getEcShardsList()));
+                },
+                effects);
     }
 
-    private static List<VolumeEcShardInformationMessage> usable(Node node, List<VolumeEcShardInformationMessage> listed) {
+    private static List<VolumeEcShardInformationMessage> usable(
+            Node node, List<VolumeEcShardInformationMessage> listed) {
         List<VolumeEcShardInformationMessage> usable = new ArrayList<>();
         for (VolumeEcShardInformationMessage shards : listed) {
             try {
                 new CollectionName(shards.getCollection());
                 if (shards.getEcIndexBits() != 0) usable.add(shards);
             } catch (IllegalArgumentException unusable) {
-                LOG.warn("Ignoring erasure-coded volume {} on {}: {}",
-                        Integer.toUnsignedString(shards.getId()), node.id, unusable.getMessage());
+                LOG.warn(
+                        "Ignoring erasure-coded volume {} on {}: {}",
+                        Integer.toUnsignedString(shards.getId()),
+                        node.id,
+                        unusable.getMessage());
             }
         }
         return usable;

@@ -12,7 +12,8 @@ public final class HeartbeatSession {
     final boolean isKelp;
 
     /** The server this stream is bound to. Guarded by the topology lock. */
-    @Nullable Node node;
+    @Nullable
+    Node node;
     /** Arrival time of the first heartbeat. Guarded by the topology lock. */
     long startedNanos;
     /**

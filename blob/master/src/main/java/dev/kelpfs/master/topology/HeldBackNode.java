@@ -9,9 +9,11 @@ import java.util.List;
  */
 public record HeldBackNode(NodeLocation location, String problem) {
     static List<HeldBackNode> of(Topology topology) {
-        return topology.nodes().stream().map(node -> new HeldBackNode(node.location, problem(node)))
+        return topology.nodes().stream()
+                .map(node -> new HeldBackNode(node.location, problem(node)))
                 .filter(node -> !node.problem.isEmpty())
-                .sorted((one, other) -> NodeLocation.BY_PLACE.compare(one.location, other.location)).toList();
+                .sorted((one, other) -> NodeLocation.BY_PLACE.compare(one.location, other.location))
+                .toList();
     }
 
     /** Returns the node's problem, or an empty string if it has none. */

@@ -21,8 +21,12 @@ final class InitialTopology {
 
     /** Adds or updates a server that has no heartbeat stream yet. Does nothing if it has one. */
     static void putFromRegistry(
-            Topology topology, RegisteredNode registered, Collection<RegisteredReplica> replicas, Collection<RegisteredShards> shards,
-            long nowNanos, TopologyEffects effects) {
+            Topology topology,
+            RegisteredNode registered,
+            Collection<RegisteredReplica> replicas,
+            Collection<RegisteredShards> shards,
+            long nowNanos,
+            TopologyEffects effects) {
         Optional<Node> known = topology.node(registered.getId());
         if (known.isPresent() && known.get().liveness == NodeLiveness.CONFIRMED) return;
         if (known.isPresent() && known.get().registration().equals(registered)) {
@@ -34,7 +38,10 @@ final class InitialTopology {
     }
 
     private static void update(
-            Topology topology, Node node, Collection<RegisteredReplica> replicas, Collection<RegisteredShards> shards,
+            Topology topology,
+            Node node,
+            Collection<RegisteredReplica> replicas,
+            Collection<RegisteredShards> shards,
             TopologyEffects effects) {
         Set<Integer> listed = new HashSet<>();
         for (RegisteredReplica replica : replicas) {
@@ -50,13 +57,22 @@ final class InitialTopology {
     }
 
     private static void add(
-            Topology topology, RegisteredNode registered, Collection<RegisteredReplica> replicas, Collection<RegisteredShards> shards,
-            long nowNanos, TopologyEffects effects) {
+            Topology topology,
+            RegisteredNode registered,
+            Collection<RegisteredReplica> replicas,
+            Collection<RegisteredShards> shards,
+            long nowNanos,
+            TopologyEffects effects) {
         NodeLocation location = new NodeLocation(
-                registered.getId(), registered.getAddress(), registered.getPublicUrl(), registered.getGrpcPort(),
-                registered.getDataCenter(), registered.getRack());
-        String host = ServerAddress.parse(registered.getAddress(), registered.getGrpcPort()).host();
-        HeartbeatSession noStream = new HeartbeatSession(reason -> { });
+                registered.getId(),
+                registered.getAddress(),
+                registered.getPublicUrl(),
+                registered.getGrpcPort(),
+                registered.getDataCenter(),
+                registered.getRack());
+        String host = ServerAddress.parse(registered.getAddress(), registered.getGrpcPort())
+                .host();
+        HeartbeatSession noStream = new HeartbeatSession(reason -> {});
         Node node = new Node(registered.getId(), location, host, noStream);
         noStream.node = node;
         node.liveness = NodeLiveness.PRESUMED;

@@ -15,13 +15,16 @@ final class Layout {
     }
 
     List<TopologyVolume> writable() {
-        return volumes.values().stream().filter(volume -> volume.writability instanceof Writability.Writable).toList();
+        return volumes.values().stream()
+                .filter(volume -> volume.writability instanceof Writability.Writable)
+                .toList();
     }
 
     /** Makes a volume available for assignment at its current locations. */
     void publish(TopologyVolume volume, WritableVolume.Shared shared) {
         WritableVolume before = volume.writableVolume;
-        volume.writableVolume = new WritableVolume(volume.id, volume.locations(), volume.load, volume.liveness(), shared);
+        volume.writableVolume =
+                new WritableVolume(volume.id, volume.locations(), volume.load, volume.liveness(), shared);
         volume.isStale = false;
         published.add(volume.writableVolume);
         // Withdraw the old entry last, so that there is always one to pick.

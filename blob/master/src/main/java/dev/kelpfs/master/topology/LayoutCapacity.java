@@ -16,7 +16,12 @@ import java.util.Set;
  * @param criticalServers ids of the servers that hold a replica of every such volume; no writes are possible while one
  *     of them is down
  */
-public record LayoutCapacity(LayoutKey key, int writable, int crowded, int requested, Set<Area> areasWithSpace,
+public record LayoutCapacity(
+        LayoutKey key,
+        int writable,
+        int crowded,
+        int requested,
+        Set<Area> areasWithSpace,
         Set<String> criticalServers) {
     /** A rack, identified by its name and data center. */
     public record Area(String dataCenter, String rack) {}
@@ -28,7 +33,10 @@ public record LayoutCapacity(LayoutKey key, int writable, int crowded, int reque
 
     /** Returns the capacity of every layout that has volumes. */
     static List<LayoutCapacity> of(Topology topology) {
-        return topology.layouts().stream().filter(layout -> layout.volumes.size() > 0).map(layout -> of(layout, topology)).toList();
+        return topology.layouts().stream()
+                .filter(layout -> layout.volumes.size() > 0)
+                .map(layout -> of(layout, topology))
+                .toList();
     }
 
     static LayoutCapacity of(Layout layout, Topology topology) {
@@ -45,12 +53,19 @@ public record LayoutCapacity(LayoutKey key, int writable, int crowded, int reque
             }
             List<NodeLocation> locations = volume.locations();
             if (seen.isEmpty()) locations.forEach(location -> onEveryVolume.add(location.nodeId()));
-            else onEveryVolume.removeIf(id -> locations.stream().noneMatch(location -> location.nodeId().equals(id)));
+            else
+                onEveryVolume.removeIf(id -> locations.stream()
+                        .noneMatch(location -> location.nodeId().equals(id)));
             for (NodeLocation location : locations) {
                 if (seen.add(location)) areasWithSpace.add(new Area(location.dataCenter(), location.rack()));
             }
         }
-        return new LayoutCapacity(layout.key, writable.size(), crowded, topology.requestedWritable(layout.key), areasWithSpace,
+        return new LayoutCapacity(
+                layout.key,
+                writable.size(),
+                crowded,
+                topology.requestedWritable(layout.key),
+                areasWithSpace,
                 onEveryVolume);
     }
 }

@@ -23,8 +23,11 @@ public record LayoutKey(CollectionName collection, ReplicaPlacement replication,
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof LayoutKey that && collection.equals(that.collection) && replication.equals(that.replication)
-                && ttl.equals(that.ttl) && diskType.equals(that.diskType);
+        return other instanceof LayoutKey that
+                && collection.equals(that.collection)
+                && replication.equals(that.replication)
+                && ttl.equals(that.ttl)
+                && diskType.equals(that.diskType);
     }
 
     @Override

@@ -15,15 +15,24 @@ public record LayoutSummary(LayoutKey key, List<Integer> writable, int crowded, 
     }
 
     static List<LayoutSummary> of(Topology topology) {
-        return topology.layouts().stream().map(layout -> of(layout, topology.settings)).toList();
+        return topology.layouts().stream()
+                .map(layout -> of(layout, topology.settings))
+                .toList();
     }
 
     private static LayoutSummary of(Layout layout, TopologySettings settings) {
         List<TopologyVolume> writable = layout.writable();
-        int crowded = (int) writable.stream().filter(volume -> volume.load.estimateBytes() > settings.crowdedBytes()).count();
+        int crowded = (int) writable.stream()
+                .filter(volume -> volume.load.estimateBytes() > settings.crowdedBytes())
+                .count();
         int copies = layout.key.replication().replicaCount();
-        int underReplicated = (int) layout.volumes.values().stream().filter(volume -> volume.replicas.size() < copies).count();
-        List<Integer> ids = writable.stream().map(volume -> volume.id.bits()).sorted(Integer::compareUnsigned).toList();
+        int underReplicated = (int) layout.volumes.values().stream()
+                .filter(volume -> volume.replicas.size() < copies)
+                .count();
+        List<Integer> ids = writable.stream()
+                .map(volume -> volume.id.bits())
+                .sorted(Integer::compareUnsigned)
+                .toList();
         return new LayoutSummary(layout.key, ids, crowded, underReplicated);
     }
 }

@@ -49,8 +49,10 @@ public final class LiveTopology {
     private final TopologySnapshot snapshot = new TopologySnapshot();
     private final ChangeSignal changeSignal;
     private final ReentrantLock lock = new ReentrantLock();
+
     @GuardedBy("lock")
     private Listener listener;
+
     private final Topology topology;
     private final HeartbeatProcessor heartbeatProcessor;
 
@@ -64,7 +66,7 @@ public final class LiveTopology {
 
     /** Creates a standby topology for a later term; see {@link #begin}. */
     public LiveTopology(TopologySettings settings, Ticker ticker) {
-        this(settings, ticker, new Listener() { });
+        this(settings, ticker, new Listener() {});
     }
 
     /** Activates a standby topology. The listener is not notified of its existing contents. */
@@ -144,7 +146,8 @@ public final class LiveTopology {
      * Adds or updates a server that the registry lists as up, along with its volumes. Does nothing once its heartbeat
      * stream is open.
      */
-    public void putFromRegistry(RegisteredNode node, Collection<RegisteredReplica> replicas, Collection<RegisteredShards> shards) {
+    public void putFromRegistry(
+            RegisteredNode node, Collection<RegisteredReplica> replicas, Collection<RegisteredShards> shards) {
         update(effects -> {
             InitialTopology.putFromRegistry(topology, node, replicas, shards, ticker.nanos(), effects);
             return topology;
@@ -164,7 +167,8 @@ public final class LiveTopology {
      */
     public void removeUnconfirmed(String nodeId, String reason) {
         update(effects -> {
-            topology.node(nodeId).filter(node -> node.liveness != NodeLiveness.CONFIRMED)
+            topology.node(nodeId)
+                    .filter(node -> node.liveness != NodeLiveness.CONFIRMED)
                     .ifPresent(node -> topology.removeNode(node, reason, effects));
             return topology;
         });
@@ -177,8 +181,10 @@ public final class LiveTopology {
      */
     public Optional<SuspectNode> findSuspect(String url) {
         return query(topology -> topology.nodes().stream()
-                .filter(node -> node.location.url().equals(url) || node.location.publicUrl().equals(url))
-                .map(node -> new SuspectNode(node.location, node.stream)).findFirst());
+                .filter(node -> node.location.url().equals(url)
+                        || node.location.publicUrl().equals(url))
+                .map(node -> new SuspectNode(node.location, node.stream))
+                .findFirst());
     }
 
     /**
@@ -189,7 +195,8 @@ public final class LiveTopology {
      */
     public boolean removeSuspect(SuspectNode suspect, String reason) {
         return update(effects -> {
-            Optional<Node> present = topology.node(suspect.location().nodeId()).filter(node -> node.stream == suspect.stream());
+            Optional<Node> present =
+                    topology.node(suspect.location().nodeId()).filter(node -> node.stream == suspect.stream());
             present.ifPresent(node -> topology.removeNode(node, reason, effects));
             return present.isPresent();
         });
@@ -215,7 +222,8 @@ public final class LiveTopology {
 
     /** Records how many writable volumes a client requested, provided the layout has volumes. Never blocks. */
     public void setRequestedWritable(LayoutKey key, int count) {
-        boolean changes = snapshot.writable.containsKey(key) && snapshot.requestedWritable.getOrDefault(key, 0) != count;
+        boolean changes =
+                snapshot.writable.containsKey(key) && snapshot.requestedWritable.getOrDefault(key, 0) != count;
         if (changes) snapshot.requestedWritable.put(key, count);
     }
 
@@ -234,7 +242,8 @@ public final class LiveTopology {
      * committed to the registry.
      */
     public Optional<LayoutCapacity> settledCapacity(LayoutKey key) {
-        return query(topology -> topology.isWaitingForRegistry(key) ? Optional.empty()
+        return query(topology -> topology.isWaitingForRegistry(key)
+                ? Optional.empty()
                 : topology.findLayout(key).map(layout -> LayoutCapacity.of(layout, topology)));
     }
 
@@ -271,8 +280,9 @@ public final class LiveTopology {
     public void release(DiskType type, List<CandidateNode> servers) {
         update(effects -> {
             for (CandidateNode server : servers) {
-                topology.node(server.nodeId()).ifPresent(node ->
-                        node.reservedSlots.computeIfPresent(type, (_, count) -> count > 1 ? count - 1 : null));
+                topology.node(server.nodeId())
+                        .ifPresent(node ->
+                                node.reservedSlots.computeIfPresent(type, (_, count) -> count > 1 ? count - 1 : null));
             }
             effects.signalChange();
             return topology;
@@ -295,19 +305,23 @@ public final class LiveTopology {
 
     /** Returns whether a server is connected and has reported all its EC shards, which follow its volumes. */
     public boolean hasCompleteShards(String nodeId) {
-        return query(topology -> topology.node(nodeId).filter(node -> node.stream.hasCompleteShards()).isPresent());
+        return query(topology -> topology.node(nodeId)
+                .filter(node -> node.stream.hasCompleteShards())
+                .isPresent());
     }
 
     /** Returns whether a server reported deleting the volume, which the registry may not reflect yet. */
     public boolean hasDeleted(String nodeId, VolumeId volume) {
-        return query(topology -> topology.deletions.has(nodeId, volume.bits()) || topology.deletions.shardBits(nodeId, volume.bits()) != 0);
+        return query(topology -> topology.deletions.has(nodeId, volume.bits())
+                || topology.deletions.shardBits(nodeId, volume.bits()) != 0);
     }
 
     /** Maps data directory ids to servers, for the servers that have reported all their volumes and shards. */
     public Map<String, String> directoryHolders() {
         return query(topology -> {
             Map<String, String> holders = new HashMap<>();
-            topology.nodes().stream().filter(node -> node.stream.hasCompleteShards())
+            topology.nodes().stream()
+                    .filter(node -> node.stream.hasCompleteShards())
                     .forEach(node -> node.directoryIds.forEach(directory -> holders.put(directory, node.id)));
             return holders;
         });
@@ -319,12 +333,15 @@ public final class LiveTopology {
      */
     public boolean isMissed(MissingVolume volume) {
         return query(topology -> topology.node(volume.getNodeId())
-                .filter(node -> RegistryDiff.isMissed(topology, node, volume, volume.getSinceEpochSeconds())).isPresent());
+                .filter(node -> RegistryDiff.isMissed(topology, node, volume, volume.getSinceEpochSeconds()))
+                .isPresent());
     }
 
     /** Returns the ids of connected servers that have a volume's files but do not serve it. */
     public List<String> unservedBy(VolumeId volume) {
-        return query(topology -> topology.nodes().stream().filter(node -> node.unserved.contains(volume.bits())).map(node -> node.id)
+        return query(topology -> topology.nodes().stream()
+                .filter(node -> node.unserved.contains(volume.bits()))
+                .map(node -> node.id)
                 .toList());
     }
 
@@ -342,7 +359,9 @@ public final class LiveTopology {
             List<LocationChange> all = new ArrayList<>();
             for (Node node : topology.nodes()) {
                 all.add(LocationChange.added(
-                        node.location, node.replicas.values().stream().map(Replica::id).toList(), node.ecShards.volumeIds()));
+                        node.location,
+                        node.replicas.values().stream().map(Replica::id).toList(),
+                        node.ecShards.volumeIds()));
             }
             register.accept(all);
             return all;
@@ -359,18 +378,22 @@ public final class LiveTopology {
      * cluster.
      */
     public TopologyInfo describeRepairable() {
-        return query(topology -> TopologyMessages.tree(topology, new Selection(
-                replica -> replica.volume.isRepairable, shards -> topology.mayNeedRepair(shards.getId()))));
+        return query(topology -> TopologyMessages.tree(
+                topology,
+                new Selection(
+                        replica -> replica.volume.isRepairable, shards -> topology.mayNeedRepair(shards.getId()))));
     }
 
     /** Like {@link #describe}, but lists only erasure-coded volumes and their regular replicas. */
     public TopologyInfo describeErasureCoded() {
-        return query(topology -> TopologyMessages.tree(topology, new Selection(replica -> topology.hasShards(replica.id()), _ -> true)));
+        return query(topology ->
+                TopologyMessages.tree(topology, new Selection(replica -> topology.hasShards(replica.id()), _ -> true)));
     }
 
     /** Returns the locations of all servers, ordered by id. */
     public List<NodeLocation> locations() {
-        return query(topology -> topology.nodes().stream().map(node -> node.location).toList());
+        return query(
+                topology -> topology.nodes().stream().map(node -> node.location).toList());
     }
 
     /**
@@ -399,7 +422,8 @@ public final class LiveTopology {
     /** Returns the writable volume counts of each layout. Holds the lock only briefly. */
     public List<LayoutUse> layoutUse() {
         return query(topology -> topology.repairable.underReplicated(topology.layouts())).entrySet().stream()
-                .map(layout -> LayoutUse.of(layout.getKey(), writable(layout.getKey()), layout.getValue())).toList();
+                .map(layout -> LayoutUse.of(layout.getKey(), writable(layout.getKey()), layout.getValue()))
+                .toList();
     }
 
     /** Returns all layouts with their writable volumes. */
@@ -429,7 +453,9 @@ public final class LiveTopology {
 
     /** Returns why a volume's desired replica count is uncertain, or an empty string if it is certain. */
     public String placementDoubt(VolumeId volume) {
-        return query(topology -> Optional.ofNullable(topology.volume(volume.bits())).map(known -> known.placementDoubt()).orElse(""));
+        return query(topology -> Optional.ofNullable(topology.volume(volume.bits()))
+                .map(known -> known.placementDoubt())
+                .orElse(""));
     }
 
     /** Returns the volumes that are under-replicated, over-replicated or have conflicting replicas, sorted by id. */
@@ -456,7 +482,9 @@ public final class LiveTopology {
 
     /** Returns the bytes assigned to a volume's writers that are not yet known to be written. */
     public long pendingBytes(VolumeId volume) {
-        return query(topology -> Optional.ofNullable(topology.volume(volume.bits())).map(known -> known.load.pendingBytes()).orElse(0L));
+        return query(topology -> Optional.ofNullable(topology.volume(volume.bits()))
+                .map(known -> known.load.pendingBytes())
+                .orElse(0L));
     }
 
     /**
@@ -474,7 +502,10 @@ public final class LiveTopology {
 
     /** Returns the connected servers that hold regular or erasure-coded volumes of a collection. */
     public List<NodeLocation> holders(String collection) {
-        return query(topology -> topology.nodes().stream().filter(node -> node.holds(collection)).map(node -> node.location).toList());
+        return query(topology -> topology.nodes().stream()
+                .filter(node -> node.holds(collection))
+                .map(node -> node.location)
+                .toList());
     }
 
     /** Removes a collection's volumes from a server that has deleted them. */
@@ -509,7 +540,8 @@ public final class LiveTopology {
 
     /** Returns whether any layout requires more than one replica. */
     public boolean hasReplication() {
-        return query(topology -> topology.layouts().stream().anyMatch(layout -> layout.key.replication().replicaCount() > 1));
+        return query(topology -> topology.layouts().stream()
+                .anyMatch(layout -> layout.key.replication().replicaCount() > 1));
     }
 
     private <T> T query(Function<Topology, T> query) {

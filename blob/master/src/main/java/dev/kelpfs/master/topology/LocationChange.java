@@ -5,7 +5,10 @@ import java.util.List;
 
 /** Volumes that were added to or removed from one server. Ids are unsigned. */
 public record LocationChange(
-        NodeLocation location, List<Integer> newVolumes, List<Integer> removedVolumes, List<Integer> newEcVolumes,
+        NodeLocation location,
+        List<Integer> newVolumes,
+        List<Integer> removedVolumes,
+        List<Integer> newEcVolumes,
         List<Integer> removedEcVolumes) {
     public LocationChange {
         newVolumes = List.copyOf(newVolumes);

@@ -2,8 +2,8 @@ package dev.kelpfs.master.topology;
 
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.wire.kelp.RegisteredNode;
 import dev.kelpfs.core.volumes.SortedVolumeMap;
+import dev.kelpfs.wire.kelp.RegisteredNode;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,11 +23,13 @@ final class Node {
     String host;
     /** The heartbeat stream bound to this server. */
     HeartbeatSession stream;
+
     List<String> directoryIds = List.of();
     final NodeDisks disks = new NodeDisks();
     final SortedVolumeMap<Replica> replicas = new SortedVolumeMap<>();
     /** XOR of the hashes of all reported replicas. */
     long digest;
+
     final EcShards ecShards = new EcShards();
     /**
      * Volumes that exist on disk but are not served because they are corrupt, incomplete or in an unsupported format.
@@ -35,6 +37,7 @@ final class Node {
     final SortedSet<Integer> unserved = new TreeSet<>(Integer::compareUnsigned);
     /** Slots reserved for volumes being created. */
     final Map<DiskType, Long> reservedSlots = new HashMap<>();
+
     long lastHeartbeatNanos;
     /** How certain the leader is that the server is up. */
     NodeLiveness liveness = NodeLiveness.CONFIRMED;
@@ -56,7 +59,8 @@ final class Node {
 
     /** Returns this server's location as a singleton list, shared by all its unreplicated volumes. */
     List<NodeLocation> singletonLocation() {
-        if (singletonLocation.isEmpty() || singletonLocation.getFirst() != location) singletonLocation = List.of(location);
+        if (singletonLocation.isEmpty() || singletonLocation.getFirst() != location)
+            singletonLocation = List.of(location);
         return singletonLocation;
     }
 
@@ -110,8 +114,10 @@ final class Node {
 
     /** Returns whether the server has a regular or erasure-coded volume of the collection. */
     boolean holds(String collection) {
-        return replicas.values().stream().anyMatch(replica -> replica.key.collection().text().equals(collection))
-                || ecShards.all().stream().anyMatch(shards -> shards.getCollection().equals(collection));
+        return replicas.values().stream()
+                        .anyMatch(replica -> replica.key.collection().text().equals(collection))
+                || ecShards.all().stream()
+                        .anyMatch(shards -> shards.getCollection().equals(collection));
     }
 
     /** Returns whether files may be assigned to the server's volumes. */

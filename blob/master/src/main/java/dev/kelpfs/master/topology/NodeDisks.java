@@ -23,8 +23,10 @@ final class NodeDisks {
         for (OfDiskType maximum : heartbeat.getMaxVolumeCountsList()) {
             if (maximum.getNumber() != 0) maxVolumes.put(new DiskType(maximum.getDiskType()), maximum.getNumber());
         }
-        for (OfDiskType total : heartbeat.getDiskTotalBytesList()) totalBytes.put(new DiskType(total.getDiskType()), total.getNumber());
-        for (OfDiskType free : heartbeat.getDiskFreeBytesList()) freeBytes.put(new DiskType(free.getDiskType()), free.getNumber());
+        for (OfDiskType total : heartbeat.getDiskTotalBytesList())
+            totalBytes.put(new DiskType(total.getDiskType()), total.getNumber());
+        for (OfDiskType free : heartbeat.getDiskFreeBytesList())
+            freeBytes.put(new DiskType(free.getDiskType()), free.getNumber());
         if (heartbeat.getDiskTagsCount() > 0) tags = List.copyOf(heartbeat.getDiskTagsList());
     }
 

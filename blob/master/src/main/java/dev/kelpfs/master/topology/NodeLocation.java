@@ -13,8 +13,9 @@ import java.util.Comparator;
 public record NodeLocation(String nodeId, String url, String publicUrl, int grpcPort, String dataCenter, String rack)
         implements ServerPlace {
     /** Orders by data center, rack and address. */
-    static final Comparator<NodeLocation> BY_PLACE =
-            Comparator.comparing(NodeLocation::dataCenter).thenComparing(NodeLocation::rack).thenComparing(NodeLocation::url);
+    static final Comparator<NodeLocation> BY_PLACE = Comparator.comparing(NodeLocation::dataCenter)
+            .thenComparing(NodeLocation::rack)
+            .thenComparing(NodeLocation::url);
 
     @Override
     public String id() {
@@ -23,8 +24,13 @@ public record NodeLocation(String nodeId, String url, String publicUrl, int grpc
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof NodeLocation that && nodeId.equals(that.nodeId) && url.equals(that.url) && publicUrl.equals(that.publicUrl)
-                && grpcPort == that.grpcPort && dataCenter.equals(that.dataCenter) && rack.equals(that.rack);
+        return other instanceof NodeLocation that
+                && nodeId.equals(that.nodeId)
+                && url.equals(that.url)
+                && publicUrl.equals(that.publicUrl)
+                && grpcPort == that.grpcPort
+                && dataCenter.equals(that.dataCenter)
+                && rack.equals(that.rack);
     }
 
     @Override

@@ -12,7 +12,12 @@ import java.util.List;
  * @param problem why its volumes are not writable; empty if they are
  */
 public record NodeSummary(
-        NodeLocation location, long maxVolumes, long freeSlots, long ecShards, List<List<Integer>> volumeIdsByType, String problem) {
+        NodeLocation location,
+        long maxVolumes,
+        long freeSlots,
+        long ecShards,
+        List<List<Integer>> volumeIdsByType,
+        String problem) {
     public NodeSummary {
         volumeIdsByType = List.copyOf(volumeIdsByType);
     }

@@ -16,5 +16,7 @@ import java.util.Optional;
  * @param missing volumes that the server used to hold but no longer reports, by volume id
  */
 public record Registration(
-        Optional<RegisteredNode> node, Map<Integer, RegisteredReplica> replicas, Map<Integer, RegisteredShards> shards,
+        Optional<RegisteredNode> node,
+        Map<Integer, RegisteredReplica> replicas,
+        Map<Integer, RegisteredShards> shards,
         Map<Integer, MissingVolume> missing) {}

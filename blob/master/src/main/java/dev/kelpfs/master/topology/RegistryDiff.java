@@ -37,14 +37,21 @@ final class RegistryDiff {
      * @param nowEpochSeconds recorded as the time the server went down or a volume went missing
      */
     static void collect(
-            Topology topology, String nodeId, Registration registered, long nowEpochSeconds, ChangeRegistry.Builder change) {
+            Topology topology,
+            String nodeId,
+            Registration registered,
+            long nowEpochSeconds,
+            ChangeRegistry.Builder change) {
         Optional<Node> live = topology.node(nodeId);
         Set<Integer> known = new HashSet<>(registered.replicas().keySet());
         known.addAll(registered.missing().keySet());
         topology.deletions.retain(nodeId, known, registered.shards().keySet());
         if (live.isEmpty()) {
-            registered.node().filter(RegisteredNode::getUp).ifPresent(up ->
-                    change.addNodes(up.toBuilder().setUp(false).setDownSinceEpochSeconds(nowEpochSeconds)));
+            registered
+                    .node()
+                    .filter(RegisteredNode::getUp)
+                    .ifPresent(up ->
+                            change.addNodes(up.toBuilder().setUp(false).setDownSinceEpochSeconds(nowEpochSeconds)));
             collectDeleted(topology, nodeId, registered, change);
             return;
         }
@@ -57,7 +64,8 @@ final class RegistryDiff {
     }
 
     /** Collects deletions that had not reached the registry when the server disconnected. */
-    private static void collectDeleted(Topology topology, String nodeId, Registration registered, ChangeRegistry.Builder change) {
+    private static void collectDeleted(
+            Topology topology, String nodeId, Registration registered, ChangeRegistry.Builder change) {
         for (Integer id : registered.replicas().keySet()) {
             if (topology.deletions.has(nodeId, id)) change.addRemovedReplicas(name(nodeId, id));
         }
@@ -68,7 +76,11 @@ final class RegistryDiff {
     }
 
     private static void collectReplicas(
-            Topology topology, Node node, Map<Integer, RegisteredReplica> registered, long nowEpochSeconds, ChangeRegistry.Builder change) {
+            Topology topology,
+            Node node,
+            Map<Integer, RegisteredReplica> registered,
+            long nowEpochSeconds,
+            ChangeRegistry.Builder change) {
         for (Replica replica : node.replicas.values()) {
             RegisteredReplica known = registered.get(replica.id());
             replica.checkPlacement(known);
@@ -83,7 +95,8 @@ final class RegistryDiff {
             if (node.replicas.contains(id)) continue;
             change.addRemovedReplicas(name(node.id, id));
             MissingVolume missing = missing(known.getValue(), id, node.id, nowEpochSeconds);
-            if (!topology.deletions.has(node.id, id) && isMissed(topology, node, missing, nowEpochSeconds)) change.addMissing(missing);
+            if (!topology.deletions.has(node.id, id) && isMissed(topology, node, missing, nowEpochSeconds))
+                change.addMissing(missing);
         }
     }
 
@@ -116,7 +129,11 @@ final class RegistryDiff {
 
     /** Removes the entries of volumes that are no longer missing. */
     private static void collectFound(
-            Topology topology, Node node, Map<Integer, MissingVolume> missing, long nowEpochSeconds, ChangeRegistry.Builder change) {
+            Topology topology,
+            Node node,
+            Map<Integer, MissingVolume> missing,
+            long nowEpochSeconds,
+            ChangeRegistry.Builder change) {
         for (MissingVolume volume : missing.values()) {
             boolean isDeleted = topology.deletions.has(node.id, volume.getVolumeId());
             if (isDeleted || !isMissed(topology, node, volume, nowEpochSeconds)) {
@@ -131,32 +148,49 @@ final class RegistryDiff {
         boolean isBack = shards == 0 ? node.replicas.contains(id) : (node.ecShards.bits(id) & shards) == shards;
         // Unserved volumes are recorded in the server's own registry entry.
         if (isBack || node.unserved.contains(id)) return false;
-        int requiredReplicas = shards == 0 ? ReplicaPlacement.fromByte(missing.getReplicaPlacement()).replicaCount() : 1;
+        int requiredReplicas = shards == 0
+                ? ReplicaPlacement.fromByte(missing.getReplicaPlacement()).replicaCount()
+                : 1;
         return !topology.hasReplicas(id, requiredReplicas) && !isExpired(missing, nowEpochSeconds);
     }
 
     /** Returns whether the volume's TTL has expired, given that its last write preceded its disappearance. */
     private static boolean isExpired(MissingVolume missing, long nowEpochSeconds) {
         Ttl ttl = Ttl.fromWire(missing.getTtl());
-        return !ttl.isNone() && nowEpochSeconds - missing.getSinceEpochSeconds() > TimeUnit.MINUTES.toSeconds(ttl.minutes());
+        return !ttl.isNone()
+                && nowEpochSeconds - missing.getSinceEpochSeconds() > TimeUnit.MINUTES.toSeconds(ttl.minutes());
     }
 
     private static void collectShards(
-            Topology topology, Node node, Map<Integer, RegisteredShards> registered, long nowEpochSeconds, ChangeRegistry.Builder change) {
+            Topology topology,
+            Node node,
+            Map<Integer, RegisteredShards> registered,
+            long nowEpochSeconds,
+            ChangeRegistry.Builder change) {
         Map<Integer, RegisteredShards> reported = node.ecShards.registration(node.id);
         boolean isIncomplete = !node.stream.hasCompleteShards();
         reported.forEach((id, shards) -> {
             RegisteredShards registeredShards = registered.get(id);
             int keptBits = isIncomplete && registeredShards != null ? registeredShards.getShardBits() : 0;
-            RegisteredShards expected = keptBits == 0 ? shards : shards.toBuilder().setShardBits(shards.getShardBits() | keptBits).build();
-            if (!expected.equals(registeredShards) && change.getShardsCount() < MAX_EC_VOLUMES) change.addShards(expected);
+            RegisteredShards expected = keptBits == 0
+                    ? shards
+                    : shards.toBuilder()
+                            .setShardBits(shards.getShardBits() | keptBits)
+                            .build();
+            if (!expected.equals(registeredShards) && change.getShardsCount() < MAX_EC_VOLUMES)
+                change.addShards(expected);
         });
         if (isIncomplete) return;
         registered.forEach((id, registeredShards) -> {
-            if (!reported.containsKey(id)) change.addShards(registeredShards.toBuilder().clearShardBits());
-            int lost = registeredShards.getShardBits() & ~node.ecShards.bits(id) & ~topology.deletions.shardBits(node.id, id);
+            if (!reported.containsKey(id))
+                change.addShards(registeredShards.toBuilder().clearShardBits());
+            int lost = registeredShards.getShardBits()
+                    & ~node.ecShards.bits(id)
+                    & ~topology.deletions.shardBits(node.id, id);
             if (lost == 0) return;
-            MissingVolume missing = missing(registeredShards, node.id, nowEpochSeconds).toBuilder().setShardBits(lost).build();
+            MissingVolume missing = missing(registeredShards, node.id, nowEpochSeconds).toBuilder()
+                    .setShardBits(lost)
+                    .build();
             if (isMissed(topology, node, missing, nowEpochSeconds)) change.addMissing(missing);
         });
     }

@@ -28,7 +28,9 @@ final class RepairableVolumes {
     }
 
     boolean hasAllReplicas() {
-        return volumes.stream().allMatch(volume -> volume.replicas.size() == volume.key().replication().replicaCount());
+        return volumes.stream()
+                .allMatch(volume ->
+                        volume.replicas.size() == volume.key().replication().replicaCount());
     }
 
     /** Returns the number of under-replicated volumes in each layout. */
@@ -36,19 +38,28 @@ final class RepairableVolumes {
         Map<LayoutKey, Integer> counts = new LinkedHashMap<>();
         layouts.forEach(layout -> counts.put(layout.key, 0));
         for (TopologyVolume volume : volumes) {
-            if (volume.replicas.size() < volume.key().replication().replicaCount()) counts.merge(volume.key(), 1, Integer::sum);
+            if (volume.replicas.size() < volume.key().replication().replicaCount())
+                counts.merge(volume.key(), 1, Integer::sum);
         }
         return counts;
     }
 
     /** Returns the volumes that are under-replicated, over-replicated or have conflicting replicas, sorted by id. */
     List<VolumeView> defects(TopologySettings settings) {
-        return volumes.stream().filter(volume -> !volume.defect(settings).isEmpty()).map(volume -> VolumeView.of(volume, settings))
-                .sorted(Comparator.comparing(VolumeView::id)).toList();
+        return volumes.stream()
+                .filter(volume -> !volume.defect(settings).isEmpty())
+                .map(volume -> VolumeView.of(volume, settings))
+                .sorted(Comparator.comparing(VolumeView::id))
+                .toList();
     }
 
     /** Describes up to {@code limit} volumes with conflicting replicas. */
     List<String> conflicts(int limit) {
-        return volumes.stream().map(TopologyVolume::conflict).filter(text -> !text.isEmpty()).sorted().limit(limit).toList();
+        return volumes.stream()
+                .map(TopologyVolume::conflict)
+                .filter(text -> !text.isEmpty())
+                .sorted()
+                .limit(limit)
+                .toList();
     }
 }

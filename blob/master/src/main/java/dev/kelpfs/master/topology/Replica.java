@@ -26,13 +26,15 @@ final class Replica {
     long hash;
     /** True once a heartbeat has listed this replica. */
     boolean reported;
+
     long createdNanos;
     /** True if the replica was absent from a volume list that may be stale. */
     boolean missingFromReport;
     /** True if the replica was first reported when its server connected and has not changed since. */
     boolean reportedAtConnect;
     /** The placement in the registry, if it requires more replicas than the one the server reported on connecting. */
-    @Nullable ReplicaPlacement formerPlacement;
+    @Nullable
+    ReplicaPlacement formerPlacement;
     /** True once the registry contains {@link #registration}. */
     boolean inRegistry;
 
@@ -65,9 +67,16 @@ final class Replica {
     }
 
     VolumeInformationMessage info() {
-        return kind.report().toBuilder().setId(id()).setSize(bytes).setFileCount(files).setDeleteCount(deletedFiles)
-                .setDeletedByteCount(deletedBytes).setCompactRevision(compactRevision).setModifiedAtSecond(modifiedEpochSeconds)
-                .setReadOnly(readOnly).build();
+        return kind.report().toBuilder()
+                .setId(id())
+                .setSize(bytes)
+                .setFileCount(files)
+                .setDeleteCount(deletedFiles)
+                .setDeletedByteCount(deletedBytes)
+                .setCompactRevision(compactRevision)
+                .setModifiedAtSecond(modifiedEpochSeconds)
+                .setReadOnly(readOnly)
+                .build();
     }
 
     int diskId() {

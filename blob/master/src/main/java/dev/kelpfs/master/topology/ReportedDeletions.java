@@ -40,13 +40,19 @@ final class ReportedDeletions {
     /** Cancels a deletion because the server has these shards again. */
     void revokeShards(String nodeId, int volumeId, int shardBits) {
         Map<Integer, Integer> nodeEntries = shards.get(nodeId);
-        if (nodeEntries != null) nodeEntries.computeIfPresent(volumeId, (_, bits) -> (bits & ~shardBits) == 0 ? null : bits & ~shardBits);
+        if (nodeEntries != null)
+            nodeEntries.computeIfPresent(volumeId, (_, bits) -> (bits & ~shardBits) == 0 ? null : bits & ~shardBits);
     }
 
     /** Drops the deletions of volumes that are no longer in the registry. */
     void retain(String nodeId, Set<Integer> registeredVolumes, Set<Integer> registeredShards) {
-        volumes.computeIfPresent(nodeId, (_, nodeEntries) -> nodeEntries.retainAll(registeredVolumes) && nodeEntries.isEmpty() ? null : nodeEntries);
-        shards.computeIfPresent(nodeId, (_, nodeEntries) ->
-                nodeEntries.keySet().retainAll(registeredShards) && nodeEntries.isEmpty() ? null : nodeEntries);
+        volumes.computeIfPresent(
+                nodeId,
+                (_, nodeEntries) ->
+                        nodeEntries.retainAll(registeredVolumes) && nodeEntries.isEmpty() ? null : nodeEntries);
+        shards.computeIfPresent(
+                nodeId,
+                (_, nodeEntries) ->
+                        nodeEntries.keySet().retainAll(registeredShards) && nodeEntries.isEmpty() ? null : nodeEntries);
     }
 }

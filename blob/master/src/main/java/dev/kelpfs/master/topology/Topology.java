@@ -47,6 +47,7 @@ final class Topology {
     final RepairableVolumes repairable = new RepairableVolumes();
     /** Volumes that will become writable again once their reopen delay elapses. */
     private final Set<TopologyVolume> reopening = new LinkedHashSet<>();
+
     private final VolumeKinds kinds = new VolumeKinds();
     private final Map<LayoutKey, Layout> layouts = new LinkedHashMap<>();
     /** Volumes whose writability may have changed in this update. Insertion-ordered to keep updates deterministic. */
@@ -57,6 +58,7 @@ final class Topology {
     private final Set<Integer> changedEcVolumes = new HashSet<>();
     /** Shard ratios of erasure-coded volumes, omitting those with the default ratio. */
     private final Map<Integer, ShardRatio> shardRatios = new HashMap<>();
+
     final ReportedDeletions deletions = new ReportedDeletions();
 
     private final WritableVolume.Shared shared;
@@ -90,13 +92,22 @@ final class Topology {
     }
 
     /** Adds a server, or updates the stream and location of the existing server with this id. */
-    Node connectNode(String id, NodeLocation location, String host, HeartbeatSession stream, long nowNanos, TopologyEffects effects) {
+    Node connectNode(
+            String id,
+            NodeLocation location,
+            String host,
+            HeartbeatSession stream,
+            long nowNanos,
+            TopologyEffects effects) {
         for (Node other : List.copyOf(nodes.values())) {
             // The same address with a different id means the server was renamed, so remove the old entry.
-            if (!other.id.equals(id) && other.location.url().equals(location.url())) removeNode(other, "replaced by " + id, effects);
+            if (!other.id.equals(id) && other.location.url().equals(location.url()))
+                removeNode(other, "replaced by " + id, effects);
         }
         Node known = nodes.get(id);
-        Node node = known == null ? new Node(id, location, host, stream) : replaceStream(known, location, host, stream, effects);
+        Node node = known == null
+                ? new Node(id, location, host, stream)
+                : replaceStream(known, location, host, stream, effects);
         if (known == null || known.liveness != NodeLiveness.CONFIRMED) effects.serverJoined(id);
         InitialTopology.setLiveness(this, node, NodeLiveness.CONFIRMED);
         nodes.put(id, node);
@@ -108,7 +119,8 @@ final class Topology {
         return node;
     }
 
-    private Node replaceStream(Node node, NodeLocation location, String host, HeartbeatSession stream, TopologyEffects effects) {
+    private Node replaceStream(
+            Node node, NodeLocation location, String host, HeartbeatSession stream, TopologyEffects effects) {
         HeartbeatSession old = node.stream;
         old.ended = true;
         effects.end(old, "replaced by a newer stream from " + node.id);
@@ -246,7 +258,8 @@ final class Topology {
             removeReplica(replica, effects);
         }
         for (VolumeEcShardInformationMessage shards : node.ecShards.all()) {
-            if (shards.getCollection().equals(collection)) deletions.addShards(node.id, shards.getId(), shards.getEcIndexBits());
+            if (shards.getCollection().equals(collection))
+                deletions.addShards(node.id, shards.getId(), shards.getEcIndexBits());
         }
         changeShards(node, shards -> shards.removeCollection(collection), effects);
     }
@@ -260,12 +273,18 @@ final class Topology {
         effects.registryDiffers(node.id);
         changedEcVolumes.addAll(before.keySet());
         changedEcVolumes.addAll(after.keySet());
-        before.keySet().stream().filter(id -> !after.containsKey(id)).forEach(id -> effects.ecVolumeRemoved(node.location, id));
-        after.keySet().stream().filter(id -> !before.containsKey(id)).forEach(id -> effects.ecVolumeAdded(node.location, id));
+        before.keySet().stream()
+                .filter(id -> !after.containsKey(id))
+                .forEach(id -> effects.ecVolumeRemoved(node.location, id));
+        after.keySet().stream()
+                .filter(id -> !before.containsKey(id))
+                .forEach(id -> effects.ecVolumeAdded(node.location, id));
     }
 
     boolean forgetEmptyLayouts(String collection) {
-        return layouts.values().removeIf(layout -> layout.volumes.size() == 0 && layout.key.collection().text().equals(collection));
+        return layouts.values()
+                .removeIf(layout -> layout.volumes.size() == 0
+                        && layout.key.collection().text().equals(collection));
     }
 
     void markReadOnly(String host, int httpPort, int volumeId, boolean readOnly, TopologyEffects effects) {
@@ -285,8 +304,9 @@ final class Topology {
         TopologyVolume volume = volumes.get(volumeId);
         if (volume == null) return false;
         Layout layout = layouts.get(volume.key());
-        boolean others = layout != null && layout.writable().stream()
-                .anyMatch(other -> other != volume && other.load.estimateBytes() <= settings.crowdedBytes());
+        boolean others = layout != null
+                && layout.writable().stream()
+                        .anyMatch(other -> other != volume && other.load.estimateBytes() <= settings.crowdedBytes());
         if (!others) return false;
         volume.excludedFromAssignment = true;
         changedVolumes.add(volume);
@@ -332,8 +352,13 @@ final class Topology {
         List<CandidateNode> candidates = new ArrayList<>();
         for (Node node : nodes.values()) {
             if (node.disks.maxVolumes(type) == 0) continue;
-            candidates.add(new CandidateNode(node.id, node.location.dataCenter(), node.location.rack(), node.host,
-                    node.freeSlots(type) - node.reserved(type), unavailability(node, nowNanos)));
+            candidates.add(new CandidateNode(
+                    node.id,
+                    node.location.dataCenter(),
+                    node.location.rack(),
+                    node.host,
+                    node.freeSlots(type) - node.reserved(type),
+                    unavailability(node, nowNanos)));
         }
         return candidates;
     }
@@ -349,9 +374,12 @@ final class Topology {
 
     boolean isWaitingForRegistry(LayoutKey key) {
         Layout layout = layouts.get(key);
-        return layout != null && layout.volumes.values().stream()
-                .anyMatch(volume -> volume.replicas.size() >= key.replication().replicaCount()
-                        && volume.replicas.stream().anyMatch(replica -> !replica.inRegistry && replica.node.isAssignable()));
+        return layout != null
+                && layout.volumes.values().stream()
+                        .anyMatch(volume -> volume.replicas.size()
+                                        >= key.replication().replicaCount()
+                                && volume.replicas.stream()
+                                        .anyMatch(replica -> !replica.inRegistry && replica.node.isAssignable()));
     }
 
     /** Returns whether a volume's replicas may need repair. */
@@ -371,13 +399,18 @@ final class Topology {
      */
     boolean hasReplicas(int volumeId, int minReplicas) {
         TopologyVolume volume = volumes.get(volumeId);
-        long reported = volume == null ? 0 : volume.replicas.stream()
-                .filter(replica -> replica.node.liveness == NodeLiveness.CONFIRMED && replica.reported && !replica.missingFromReport)
-                .count();
+        long reported = volume == null
+                ? 0
+                : volume.replicas.stream()
+                        .filter(replica -> replica.node.liveness == NodeLiveness.CONFIRMED
+                                && replica.reported
+                                && !replica.missingFromReport)
+                        .count();
         return reported >= minReplicas || snapshot.readFromShards.contains(new VolumeId(volumeId));
     }
 
-    @Nullable TopologyVolume volume(int id) {
+    @Nullable
+    TopologyVolume volume(int id) {
         return volumes.get(id);
     }
 
@@ -430,10 +463,12 @@ final class Topology {
 
     private void publishShards(int volumeId) {
         VolumeId id = new VolumeId(volumeId);
-        Optional<String> collection =
-                nodes.values().stream().flatMap(node -> node.ecShards.collection(volumeId).stream()).findFirst();
+        Optional<String> collection = nodes.values().stream()
+                .flatMap(node -> node.ecShards.collection(volumeId).stream())
+                .findFirst();
         Map<Integer, List<NodeLocation>> shards = EcShards.locations(nodes.values(), volumeId);
-        List<NodeLocation> locations = shards.values().stream().flatMap(List::stream).toList();
+        List<NodeLocation> locations =
+                shards.values().stream().flatMap(List::stream).toList();
         ShardRatio ratio = shardRatios.getOrDefault(volumeId, ShardRatio.DEFAULT);
         boolean complete = shards.size() >= ratio.total();
         publish(snapshot.eachShardOnce, id, complete && locations.size() == ratio.total());
@@ -451,7 +486,10 @@ final class Topology {
     private boolean areShardsNewer(int volumeId) {
         TopologyVolume regular = volumes.get(volumeId);
         if (regular == null) return true;
-        long encodeEpochNanos = nodes.values().stream().mapToLong(node -> node.ecShards.encodeEpochNanos(volumeId)).max().orElse(0);
+        long encodeEpochNanos = nodes.values().stream()
+                .mapToLong(node -> node.ecShards.encodeEpochNanos(volumeId))
+                .max()
+                .orElse(0);
         return regular.replicas.stream()
                 .allMatch(replica -> TimeUnit.SECONDS.toNanos(replica.modifiedEpochSeconds()) < encodeEpochNanos);
     }

@@ -95,7 +95,11 @@ final class TopologyEffects {
             VolumeDelta normal = volumes.getOrDefault(location, new VolumeDelta());
             VolumeDelta ec = ecVolumes.getOrDefault(location, new VolumeDelta());
             LocationChange change = new LocationChange(
-                    location, List.copyOf(normal.added), List.copyOf(normal.removed), List.copyOf(ec.added), List.copyOf(ec.removed));
+                    location,
+                    List.copyOf(normal.added),
+                    List.copyOf(normal.removed),
+                    List.copyOf(ec.added),
+                    List.copyOf(ec.removed));
             if (!change.isEmpty()) changes.add(change);
         }
         return changes;

@@ -34,22 +34,31 @@ final class TopologyMessages {
      */
     record Selection(Predicate<Replica> replicas, Predicate<VolumeEcShardInformationMessage> shards) {
         static Selection of(VolumeFilter filter) {
-            return new Selection(replica -> filter.admits(replica.key.collection().text(), replica.id()),
+            return new Selection(
+                    replica -> filter.admits(replica.key.collection().text(), replica.id()),
                     shards -> filter.admits(shards.getCollection(), shards.getId()));
         }
     }
 
     static TopologyInfo tree(Topology topology, Selection filter) {
         TopologyInfo.Builder top = TopologyInfo.newBuilder().setId(TOP);
-        byName(topology.nodes(), node -> node.location.dataCenter()).forEach((name, nodes) ->
-                top.addDataCenterInfos(dataCenter(name, nodes, topology.settings, filter)));
-        return top.putAllDiskInfos(sum(top.getDataCenterInfosList().stream().map(DataCenterInfo::getDiskInfosMap).toList())).build();
+        byName(topology.nodes(), node -> node.location.dataCenter())
+                .forEach((name, nodes) -> top.addDataCenterInfos(dataCenter(name, nodes, topology.settings, filter)));
+        return top.putAllDiskInfos(sum(top.getDataCenterInfosList().stream()
+                        .map(DataCenterInfo::getDiskInfosMap)
+                        .toList()))
+                .build();
     }
 
-    private static DataCenterInfo dataCenter(String name, List<Node> nodes, TopologySettings settings, Selection filter) {
+    private static DataCenterInfo dataCenter(
+            String name, List<Node> nodes, TopologySettings settings, Selection filter) {
         DataCenterInfo.Builder center = DataCenterInfo.newBuilder().setId(name);
-        byName(nodes, node -> node.location.rack()).forEach((rack, rackNodes) -> center.addRackInfos(rack(rack, rackNodes, settings, filter)));
-        return center.putAllDiskInfos(sum(center.getRackInfosList().stream().map(RackInfo::getDiskInfosMap).toList())).build();
+        byName(nodes, node -> node.location.rack())
+                .forEach((rack, rackNodes) -> center.addRackInfos(rack(rack, rackNodes, settings, filter)));
+        return center.putAllDiskInfos(sum(center.getRackInfosList().stream()
+                        .map(RackInfo::getDiskInfosMap)
+                        .toList()))
+                .build();
     }
 
     private static RackInfo rack(String name, List<Node> nodes, TopologySettings settings, Selection filter) {
@@ -57,12 +66,17 @@ final class TopologyMessages {
         nodes.stream()
                 .sorted(Comparator.comparing((Node node) -> node.location.url()))
                 .forEach(node -> rack.addDataNodeInfos(node(node, settings, filter)));
-        return rack.putAllDiskInfos(sum(rack.getDataNodeInfosList().stream().map(DataNodeInfo::getDiskInfosMap).toList())).build();
+        return rack.putAllDiskInfos(sum(rack.getDataNodeInfosList().stream()
+                        .map(DataNodeInfo::getDiskInfosMap)
+                        .toList()))
+                .build();
     }
 
     private static DataNodeInfo node(Node node, TopologySettings settings, Selection filter) {
         DataNodeInfo.Builder info = DataNodeInfo.newBuilder()
-                .setId(node.id).setAddress(node.location.url()).setGrpcPort(node.location.grpcPort());
+                .setId(node.id)
+                .setAddress(node.location.url())
+                .setGrpcPort(node.location.grpcPort());
         for (DiskType type : node.diskTypes()) {
             info.putDiskInfos(type.tag(), disk(node, type, settings, filter));
         }
@@ -85,9 +99,7 @@ final class TopologyMessages {
             if (!replica.readOnly && !replica.isFull(settings.sizeLimitBytes())) active++;
             if (filter.replicas.test(replica)) disk.addVolumeInfos(replica.info());
         }
-        node.ecShards.of(type).stream()
-                .filter(filter.shards)
-                .forEach(disk::addEcShardInfos);
+        node.ecShards.of(type).stream().filter(filter.shards).forEach(disk::addEcShardInfos);
         for (DiskTag tag : node.disks.tags(type)) {
             disk.addAllTags(tag.getTagsList());
             if (tag.getMaxVolumeCount() > 0) disk.putMaxVolumeCountByDisk(tag.getDiskId(), tag.getMaxVolumeCount());

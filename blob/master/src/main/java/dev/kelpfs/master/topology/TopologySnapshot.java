@@ -10,6 +10,7 @@ final class TopologySnapshot {
     final ConcurrentMap<LayoutKey, WritableVolumes> writable = new ConcurrentHashMap<>();
     /** The number of writable volumes most recently requested by a client, for each layout that has volumes. */
     final ConcurrentMap<LayoutKey, Integer> requestedWritable = new ConcurrentHashMap<>();
+
     final ConcurrentMap<VolumeId, LocatedVolume> locations = new ConcurrentHashMap<>();
     /** Locations of erasure-coded volumes: one per shard, ordered by shard id. */
     final ConcurrentMap<VolumeId, LocatedVolume> ecLocations = new ConcurrentHashMap<>();

@@ -23,7 +23,8 @@ final class TopologyVolume {
     /** The result of the last evaluation. */
     Writability writability = new Writability.Blocked("not evaluated yet");
     /** The entry published by the volume's layout; null while the volume is not writable. */
-    @Nullable WritableVolume writableVolume;
+    @Nullable
+    WritableVolume writableVolume;
     /** True if the servers or their liveness have changed since the entry was published. */
     boolean isStale;
 
@@ -66,7 +67,9 @@ final class TopologyVolume {
     }
 
     List<NodeLocation> locations() {
-        return replicas.size() == 1 ? replicas.getFirst().node.singletonLocation() : replicas.stream().map(replica -> replica.node.location).toList();
+        return replicas.size() == 1
+                ? replicas.getFirst().node.singletonLocation()
+                : replicas.stream().map(replica -> replica.node.location).toList();
     }
 
     /** Describes how the replicas conflict, or returns an empty string if they do not. */
@@ -74,9 +77,11 @@ final class TopologyVolume {
         LayoutKey first = key();
         for (Replica replica : replicas) {
             LayoutKey other = replica.key;
-            if (!other.collection().equals(first.collection()) || !other.replication().equals(first.replication())
+            if (!other.collection().equals(first.collection())
+                    || !other.replication().equals(first.replication())
                     || !other.ttl().equals(first.ttl())) {
-                return "volume " + id + " has " + other.describe() + " on " + replica.node.id + " but " + first.describe() + " on " + replicas.getFirst().node.id;
+                return "volume " + id + " has " + other.describe() + " on " + replica.node.id + " but "
+                        + first.describe() + " on " + replicas.getFirst().node.id;
             }
         }
         return "";
@@ -86,7 +91,11 @@ final class TopologyVolume {
     String placementDoubt() {
         for (Replica replica : replicas) {
             if (replica.formerPlacement == null) continue;
-            return "had replication " + replica.formerPlacement + " before " + replica.node.id + " reconnected with " + replica.key.replication() + "; its info file may have been lost. If the new setting is correct, remove surplus replicas" + " with volume.fix.replication -apply; otherwise restore the old one with" + " volume.configure.replication";
+            return "had replication " + replica.formerPlacement + " before " + replica.node.id + " reconnected with "
+                    + replica.key.replication()
+                    + "; its info file may have been lost. If the new setting is correct, remove surplus replicas"
+                    + " with volume.fix.replication -apply; otherwise restore the old one with"
+                    + " volume.configure.replication";
         }
         return "";
     }
@@ -121,7 +130,8 @@ final class TopologyVolume {
             if (replica.missingFromReport) return new Writability.Blocked("not reported by " + node.id);
             if (!replica.inRegistry) return new Writability.Blocked("not yet in the registry for " + node.id);
             if (!node.isAssignable()) {
-                return new Writability.Blocked(node.silent ? node.id + " is silent" : node.id + ": " + node.unassignableReason);
+                return new Writability.Blocked(
+                        node.silent ? node.id + " is silent" : node.id + ": " + node.unassignableReason);
             }
         }
         return evaluateSize(settings, nowNanos);

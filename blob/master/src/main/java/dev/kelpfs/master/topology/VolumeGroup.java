@@ -15,9 +15,11 @@ final class VolumeGroup {
     private static final int MIN_CAPACITY = 4;
     /** The array is compacted once one in this many entries is withdrawn. */
     private static final int COMPACTION_DIVISOR = 4;
+
     private static final int CANDIDATES = 3;
     /** Weights are in MiB, so that the sum of three fits in an int. */
     private static final int WEIGHT_SHIFT = 20;
+
     private static final long MAX_WEIGHT = 1 << 28;
 
     private volatile Entries entries = new Entries(0);
@@ -27,6 +29,7 @@ final class VolumeGroup {
         final WritableVolume[] volumes;
         /** Written after the slot, so that a reader that sees the new size also sees the slot. */
         volatile int size;
+
         volatile int withdrawn;
 
         Entries(int capacity) {
@@ -96,7 +99,8 @@ final class VolumeGroup {
         Entries current = entries;
         int size = current.size;
         if (size == 0) return Optional.empty();
-        return constraints.isUnconstrained() ? pickAnywhere(current.volumes, size, random)
+        return constraints.isUnconstrained()
+                ? pickAnywhere(current.volumes, size, random)
                 : pickFirst(current.volumes, size, constraints, random);
     }
 

@@ -16,8 +16,18 @@ record VolumeKind(LayoutKey key, VolumeInformationMessage report) {
      * @throws IllegalArgumentException if the reported collection name is invalid
      */
     static VolumeKind of(VolumeInformationMessage volume) {
-        return new VolumeKind(LayoutKey.of(volume), volume.toBuilder().clearId().clearSize().clearFileCount().clearDeleteCount()
-                .clearDeletedByteCount().clearCompactRevision().clearModifiedAtSecond().clearReadOnly().build());
+        return new VolumeKind(
+                LayoutKey.of(volume),
+                volume.toBuilder()
+                        .clearId()
+                        .clearSize()
+                        .clearFileCount()
+                        .clearDeleteCount()
+                        .clearDeletedByteCount()
+                        .clearCompactRevision()
+                        .clearModifiedAtSecond()
+                        .clearReadOnly()
+                        .build());
     }
 
     /**

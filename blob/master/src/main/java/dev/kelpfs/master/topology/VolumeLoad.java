@@ -21,8 +21,10 @@ final class VolumeLoad {
     private static final long SAME_REPORT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     // Field updaters instead of atomics, because there may be millions of volumes.
-    private static final AtomicLongFieldUpdater<VolumeLoad> PENDING = AtomicLongFieldUpdater.newUpdater(VolumeLoad.class, "pendingBytes");
-    private static final AtomicLongFieldUpdater<VolumeLoad> ASSIGNED = AtomicLongFieldUpdater.newUpdater(VolumeLoad.class, "assignedFiles");
+    private static final AtomicLongFieldUpdater<VolumeLoad> PENDING =
+            AtomicLongFieldUpdater.newUpdater(VolumeLoad.class, "pendingBytes");
+    private static final AtomicLongFieldUpdater<VolumeLoad> ASSIGNED =
+            AtomicLongFieldUpdater.newUpdater(VolumeLoad.class, "assignedFiles");
 
     private volatile long pendingBytes;
     private volatile long assignedFiles;
@@ -43,7 +45,8 @@ final class VolumeLoad {
         ASSIGNED.addAndGet(this, files);
         if (hintBytes > 0) return PENDING.getAndAdd(this, saturatedProduct(files, hintBytes)) == 0;
         if (pendingBytes >= limitBytes / UNHINTED_SHARE) return false;
-        return PENDING.getAndAdd(this, Math.min(saturatedProduct(files, UNHINTED_BYTES), limitBytes / UNHINTED_SHARE)) == 0;
+        return PENDING.getAndAdd(this, Math.min(saturatedProduct(files, UNHINTED_BYTES), limitBytes / UNHINTED_SHARE))
+                == 0;
     }
 
     /** Returns the number of files assigned since this master became leader. */

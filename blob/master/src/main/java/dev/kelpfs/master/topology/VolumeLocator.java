@@ -61,7 +61,9 @@ public final class VolumeLocator {
      * @param isAuthoritative whether this master knows every volume that any other master could know
      */
     public VolumeLocator(
-            Function<VolumeId, Optional<LocatedVolume>> locate, Function<VolumeId, Holders> holders, BooleanSupplier isAuthoritative) {
+            Function<VolumeId, Optional<LocatedVolume>> locate,
+            Function<VolumeId, Holders> holders,
+            BooleanSupplier isAuthoritative) {
         this(locate, holders, isAuthoritative, () -> false);
     }
 
@@ -71,7 +73,9 @@ public final class VolumeLocator {
      * @param serversExpected true while expected servers may hold volumes unknown to every master; must not block
      */
     public VolumeLocator(
-            Function<VolumeId, Optional<LocatedVolume>> locate, Function<VolumeId, Holders> holders, BooleanSupplier isAuthoritative,
+            Function<VolumeId, Optional<LocatedVolume>> locate,
+            Function<VolumeId, Holders> holders,
+            BooleanSupplier isAuthoritative,
             BooleanSupplier serversExpected) {
         this.locate = locate;
         this.holders = holders;
@@ -93,21 +97,27 @@ public final class VolumeLocator {
 
     private Found lookUp(VolumeId volume, String collection) {
         Optional<LocatedVolume> locations = locate.apply(volume);
-        boolean matches = locations.isPresent() && (collection.isEmpty() || locations.get().collection().text().equals(collection));
+        boolean matches = locations.isPresent()
+                && (collection.isEmpty() || locations.get().collection().text().equals(collection));
         if (matches) return new Found.Available(locations.get());
         Holders unavailable = locations.isPresent() ? Holders.NONE : holders.apply(volume);
         if (!unavailable.absent().isEmpty()) {
-            return new Found.Unavailable(
-                    "volume id " + volume + " is only on disconnected servers (" + String.join(", ", unavailable.absent()) + "); start one of them");
+            return new Found.Unavailable("volume id " + volume + " is only on disconnected servers ("
+                    + String.join(", ", unavailable.absent()) + "); start one of them");
         }
         if (!unavailable.notServing().isEmpty()) {
-            return new Found.Unavailable("volume id " + volume + " is stored on " + String.join(", ", unavailable.notServing()) + " but is not being served; see the server's log and status page");
+            return new Found.Unavailable(
+                    "volume id " + volume + " is stored on " + String.join(", ", unavailable.notServing())
+                            + " but is not being served; see the server's log and status page");
         }
         if (!unavailable.incomplete().isEmpty()) {
-            return new Found.Unavailable("volume id " + volume + " is missing from " + String.join(", ", unavailable.incomplete()) + " but was never deleted; a disk may not be mounted. See cluster.check");
+            return new Found.Unavailable(
+                    "volume id " + volume + " is missing from " + String.join(", ", unavailable.incomplete())
+                            + " but was never deleted; a disk may not be mounted. See cluster.check");
         }
         if (!isAuthoritative.getAsBoolean()) return new Found.Unknown(UNKNOWN_HERE);
         if (locations.isPresent() || !serversExpected.getAsBoolean()) return new Found.NotFound();
-        return new Found.Unavailable("volume id " + volume + " is not known yet: volume servers are still connecting to the new leader; retry shortly");
+        return new Found.Unavailable("volume id " + volume
+                + " is not known yet: volume servers are still connecting to the new leader; retry shortly");
     }
 }

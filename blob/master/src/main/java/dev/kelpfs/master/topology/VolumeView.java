@@ -14,7 +14,13 @@ import java.util.List;
  * @param defect describes missing, surplus or conflicting replicas; empty if the volume is healthy
  */
 public record VolumeView(
-        VolumeId id, LayoutKey key, List<NodeLocation> locations, long deletedBytes, long deletedFiles, boolean readOnly, String defect) {
+        VolumeId id,
+        LayoutKey key,
+        List<NodeLocation> locations,
+        long deletedBytes,
+        long deletedFiles,
+        boolean readOnly,
+        String defect) {
     public VolumeView {
         locations = List.copyOf(locations);
     }
@@ -37,6 +43,12 @@ public record VolumeView(
             readOnly |= replica.readOnly;
         }
         return new VolumeView(
-                volume.id, volume.key(), volume.locations(), deletedBytes, deletedFiles, readOnly, volume.defect(settings));
+                volume.id,
+                volume.key(),
+                volume.locations(),
+                deletedBytes,
+                deletedFiles,
+                readOnly,
+                volume.defect(settings));
     }
 }

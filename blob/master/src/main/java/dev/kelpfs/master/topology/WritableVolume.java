@@ -15,6 +15,7 @@ public final class WritableVolume {
     private final Shared shared;
     /** Stored as an ordinal to save memory, because there may be millions of volumes. */
     private final byte liveness;
+
     private volatile boolean withdrawn;
 
     /**
@@ -24,7 +25,8 @@ public final class WritableVolume {
      */
     record Shared(long limitBytes, long crowdedBytes, PendingVolumes pending) {}
 
-    WritableVolume(VolumeId volume, List<NodeLocation> locations, VolumeLoad load, NodeLiveness liveness, Shared shared) {
+    WritableVolume(
+            VolumeId volume, List<NodeLocation> locations, VolumeLoad load, NodeLiveness liveness, Shared shared) {
         this.volume = volume;
         this.locations = List.copyOf(locations);
         this.load = load;
@@ -85,7 +87,8 @@ public final class WritableVolume {
         for (NodeLocation location : locations) {
             if ((constraints.dataCenter().isEmpty() || constraints.dataCenter().equals(location.dataCenter()))
                     && (constraints.rack().isEmpty() || constraints.rack().equals(location.rack()))
-                    && (constraints.dataNode().isEmpty() || constraints.dataNode().equals(location.nodeId()))) {
+                    && (constraints.dataNode().isEmpty()
+                            || constraints.dataNode().equals(location.nodeId()))) {
                 return true;
             }
         }

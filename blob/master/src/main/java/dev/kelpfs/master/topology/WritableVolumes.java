@@ -20,7 +20,8 @@ public final class WritableVolumes {
     private static final int MAX_SIZE_FOR_RETRY = 1_000;
 
     /** Grouped by liveness, most certain first. A volume is picked from the first group that has a match. */
-    private final List<VolumeGroup> groups = Stream.of(NodeLiveness.values()).map(_ -> new VolumeGroup()).toList();
+    private final List<VolumeGroup> groups =
+            Stream.of(NodeLiveness.values()).map(_ -> new VolumeGroup()).toList();
     /**
      * Withdrawal counter. A failed search is retried if it has changed, because a volume may have moved to a group that
      * was already searched.

@@ -25,14 +25,22 @@ public final class AutoVacuum implements AutoCloseable {
      * @param interval supplies the delay before the first sweep and between sweeps
      */
     public AutoVacuum(
-            Vacuumer vacuumer, VacuumSwitch vacuumSwitch, BooleanSupplier isLeader, double garbageThreshold, Ticker ticker,
+            Vacuumer vacuumer,
+            VacuumSwitch vacuumSwitch,
+            BooleanSupplier isLeader,
+            double garbageThreshold,
+            Ticker ticker,
             Supplier<Duration> interval) {
         this.vacuumer = vacuumer;
         this.vacuumSwitch = vacuumSwitch;
         this.isLeader = isLeader;
         this.garbageThreshold = garbageThreshold;
         this.task = new PeriodicTask(
-                "automatic vacuum", Thread.ofVirtual().name("kelp-master-vacuum").factory(), ticker, interval, this::sweep);
+                "automatic vacuum",
+                Thread.ofVirtual().name("kelp-master-vacuum").factory(),
+                ticker,
+                interval,
+                this::sweep);
     }
 
     /**

@@ -21,8 +21,10 @@ final class VacuumConcurrency {
     private final int perServer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition freed = lock.newCondition();
+
     @GuardedBy("lock")
     private final Map<String, Integer> busy = new HashMap<>();
+
     @GuardedBy("lock")
     private final Set<Integer> volumes = new HashSet<>();
 

@@ -45,7 +45,8 @@ public final class Vacuumer {
         public String describe() {
             String listed = String.join("; ", failures.subList(0, Math.min(MAX_LISTED_FAILURES, failures.size())));
             int rest = failures.size() - Math.min(MAX_LISTED_FAILURES, failures.size());
-            return rewritten + " volumes vacuumed, " + failures.size() + " failed" + (failures.isEmpty() ? "" : ": " + listed + (rest > 0 ? "; and " + rest + " more" : ""));
+            return rewritten + " volumes vacuumed, " + failures.size() + " failed"
+                    + (failures.isEmpty() ? "" : ": " + listed + (rest > 0 ? "; and " + rest + " more" : ""));
         }
     }
 
@@ -65,8 +66,13 @@ public final class Vacuumer {
      * @param preallocateBytes disk space to preallocate for each compacted copy; 0 for none
      */
     public Vacuumer(
-            LiveTopology topology, VolumeServerCalls servers, ExecutorService threads, BooleanSupplier isLeader, int perServer,
-            long sizeLimitBytes, long preallocateBytes) {
+            LiveTopology topology,
+            VolumeServerCalls servers,
+            ExecutorService threads,
+            BooleanSupplier isLeader,
+            int perServer,
+            long sizeLimitBytes,
+            long preallocateBytes) {
         this.topology = topology;
         this.vacuum = new VolumeVacuum(topology, servers, threads, sizeLimitBytes, preallocateBytes);
         this.concurrency = new VacuumConcurrency(perServer);

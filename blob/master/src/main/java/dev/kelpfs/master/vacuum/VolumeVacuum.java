@@ -1,10 +1,10 @@
 package dev.kelpfs.master.vacuum;
 
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.topology.NodeLocation;
 import dev.kelpfs.master.topology.VolumeView;
+import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import dev.kelpfs.wire.volume.VacuumVolumeCheckRequest;
 import dev.kelpfs.wire.volume.VacuumVolumeCleanupRequest;
 import dev.kelpfs.wire.volume.VacuumVolumeCommitRequest;
@@ -40,6 +40,7 @@ final class VolumeVacuum {
      * Maximum wait for writers that hold an unused file id. Later writes are carried over too, but cost an extra round.
      */
     private static final Duration MAX_WAIT_FOR_WRITERS = Duration.ofSeconds(30);
+
     private static final long NEGLIGIBLE_PENDING_BYTES = 2 << 20;
     private static final long POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -54,7 +55,12 @@ final class VolumeVacuum {
      *
      * @param preallocateBytes disk space to preallocate for each compacted copy; 0 for none
      */
-    VolumeVacuum(LiveTopology topology, VolumeServerCalls servers, ExecutorService threads, long sizeLimitBytes, long preallocateBytes) {
+    VolumeVacuum(
+            LiveTopology topology,
+            VolumeServerCalls servers,
+            ExecutorService threads,
+            long sizeLimitBytes,
+            long preallocateBytes) {
         this.topology = topology;
         this.servers = servers;
         this.threads = threads;
@@ -68,7 +74,8 @@ final class VolumeVacuum {
         try {
             List<Double> ratios = callAll(volume.locations(), location -> garbage(location, id));
             for (int i = 0; i < ratios.size(); i++) {
-                if (ratios.get(i) >= garbageThreshold) dirty.add(volume.locations().get(i));
+                if (ratios.get(i) >= garbageThreshold)
+                    dirty.add(volume.locations().get(i));
             }
         } catch (IOException failed) {
             return new VacuumOutcome.Failed(String.valueOf(failed.getMessage()));
@@ -101,44 +108,62 @@ final class VolumeVacuum {
                 failures.add(String.valueOf(failed.getMessage()));
             }
         }
-        return failures.isEmpty() ? new VacuumOutcome.Rewritten(committed)
-                : new VacuumOutcome.Failed(committed + " of " + dirty.size() + " replicas compacted: " + String.join("; ", failures));
+        return failures.isEmpty()
+                ? new VacuumOutcome.Rewritten(committed)
+                : new VacuumOutcome.Failed(
+                        committed + " of " + dirty.size() + " replicas compacted: " + String.join("; ", failures));
     }
 
     private void waitForWriters(VolumeId id) throws InterruptedException {
-        for (long left = MAX_WAIT_FOR_WRITERS.toNanos(); left > 0
-                && topology.pendingBytes(id) > NEGLIGIBLE_PENDING_BYTES; left -= POLL_NANOS) {
+        for (long left = MAX_WAIT_FOR_WRITERS.toNanos();
+                left > 0 && topology.pendingBytes(id) > NEGLIGIBLE_PENDING_BYTES;
+                left -= POLL_NANOS) {
             TimeUnit.NANOSECONDS.sleep(POLL_NANOS);
         }
     }
 
     private double garbage(NodeLocation location, VolumeId id) throws IOException {
-        VacuumVolumeCheckRequest request = VacuumVolumeCheckRequest.newBuilder().setVolumeId(id.bits()).build();
-        return servers.call(location, checkDeadline, "failed to report the garbage ratio of volume " + id,
-                stub -> stub.vacuumVolumeCheck(request)).getGarbageRatio();
+        VacuumVolumeCheckRequest request =
+                VacuumVolumeCheckRequest.newBuilder().setVolumeId(id.bits()).build();
+        return servers.call(
+                        location,
+                        checkDeadline,
+                        "failed to report the garbage ratio of volume " + id,
+                        stub -> stub.vacuumVolumeCheck(request))
+                .getGarbageRatio();
     }
 
     private boolean compact(NodeLocation location, VolumeId id) throws IOException {
         VacuumVolumeCompactRequest request = VacuumVolumeCompactRequest.newBuilder()
-                .setVolumeId(id.bits()).setPreallocate(preallocateBytes).build();
+                .setVolumeId(id.bits())
+                .setPreallocate(preallocateBytes)
+                .build();
         Duration deadline = Duration.ofNanos(checkDeadline.toNanos() * COMPACT_DEADLINE_FACTOR);
         return servers.call(location, deadline, "failed to compact volume " + id, stub -> {
-            stub.vacuumVolumeCompact(request).forEachRemaining(progress -> { });
+            stub.vacuumVolumeCompact(request).forEachRemaining(progress -> {});
             return true;
         });
     }
 
     private void commit(NodeLocation location, VolumeId id) throws IOException {
-        VacuumVolumeCommitRequest request = VacuumVolumeCommitRequest.newBuilder().setVolumeId(id.bits()).build();
-        VacuumVolumeCommitResponse response = servers.call(location, checkDeadline, "failed to commit the compaction of volume " + id,
+        VacuumVolumeCommitRequest request =
+                VacuumVolumeCommitRequest.newBuilder().setVolumeId(id.bits()).build();
+        VacuumVolumeCommitResponse response = servers.call(
+                location,
+                checkDeadline,
+                "failed to commit the compaction of volume " + id,
                 stub -> stub.vacuumVolumeCommit(request));
         topology.rewritten(location.nodeId(), id, response.getIsReadOnly(), response.getVolumeSize());
     }
 
     private void cleanUp(NodeLocation location, VolumeId id) {
-        VacuumVolumeCleanupRequest request = VacuumVolumeCleanupRequest.newBuilder().setVolumeId(id.bits()).build();
+        VacuumVolumeCleanupRequest request =
+                VacuumVolumeCleanupRequest.newBuilder().setVolumeId(id.bits()).build();
         try {
-            servers.call(location, CLEANUP_DEADLINE, "failed to clean up the incomplete compaction of volume " + id,
+            servers.call(
+                    location,
+                    CLEANUP_DEADLINE,
+                    "failed to clean up the incomplete compaction of volume " + id,
                     stub -> stub.vacuumVolumeCleanup(request));
         } catch (IOException failed) {
             LOG.warn("{}; the server will delete the leftover files on its next start", failed.getMessage());
@@ -151,7 +176,8 @@ final class VolumeVacuum {
     }
 
     /** Calls all servers in parallel, waits for all of them and then throws the first failure, if any. */
-    private <T> List<T> callAll(List<NodeLocation> locations, ServerTask<T> call) throws IOException, InterruptedException {
+    private <T> List<T> callAll(List<NodeLocation> locations, ServerTask<T> call)
+            throws IOException, InterruptedException {
         List<Future<T>> running = new ArrayList<>();
         for (NodeLocation location : locations) {
             Callable<T> one = () -> call.on(location);
@@ -163,7 +189,8 @@ final class VolumeVacuum {
             try {
                 results.add(one.get());
             } catch (ExecutionException failed) {
-                IOException problem = failed.getCause() instanceof IOException known ? known : new IOException(failed.getCause());
+                IOException problem =
+                        failed.getCause() instanceof IOException known ? known : new IOException(failed.getCause());
                 if (failure == null) failure = problem;
                 else failure.addSuppressed(problem);
             }

@@ -55,7 +55,8 @@ public final class VolumeServerCalls {
      */
     public void ping(ServerAddress address, Duration deadline) {
         try {
-            VolumeServerGrpc.newBlockingStub(channels.to(address)).withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
+            VolumeServerGrpc.newBlockingStub(channels.to(address))
+                    .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
                     .ping(PingRequest.getDefaultInstance());
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNAVAILABLE) channels.forget(address);

@@ -22,6 +22,7 @@ public final class ClusterMembers {
     private static final Set<String> TRACKED_TYPES = Set.of("filer", "broker", "s3");
     /** Wildcard that matches every group. */
     private static final String ANY_GROUP = "*";
+
     static final String FILER = "filer";
     private static final String MASTER = "master";
 
@@ -45,6 +46,7 @@ public final class ClusterMembers {
 
     private final InstantSource clock;
     private final RandomGenerator random;
+
     @GuardedBy("this")
     private final Map<Key, Member> members = new LinkedHashMap<>();
 
@@ -68,9 +70,11 @@ public final class ClusterMembers {
         if (request.getClientType().equals(MASTER)) return Optional.of(update(request, true));
         if (!TRACKED_TYPES.contains(request.getClientType())) return Optional.empty();
         Member before = members.get(key(request));
-        members.put(key(request), before == null
-                ? new Member(request, store, nowNanos(), 1)
-                : new Member(before.first, store, before.createdNanos, before.streams + 1));
+        members.put(
+                key(request),
+                before == null
+                        ? new Member(request, store, nowNanos(), 1)
+                        : new Member(before.first, store, before.createdNanos, before.streams + 1));
         return before == null ? Optional.of(update(request, true)) : Optional.empty();
     }
 
@@ -96,7 +100,9 @@ public final class ClusterMembers {
         List<ClusterNodeUpdate> filers = new ArrayList<>();
         members.forEach((key, member) -> {
             if (key.type.equals(FILER) && key.group.equals(group)) {
-                filers.add(update(member.first, true).toBuilder().setCreatedAtNs(member.createdNanos).build());
+                filers.add(update(member.first, true).toBuilder()
+                        .setCreatedAtNs(member.createdNanos)
+                        .build());
             }
         });
         return filers;
@@ -114,7 +120,10 @@ public final class ClusterMembers {
     /** Returns the sorted addresses of a group's filers. */
     synchronized List<String> filerAddresses(String group) {
         return members.keySet().stream()
-                .filter(key -> key.type.equals(FILER) && key.group.equals(group)).map(Key::address).sorted().toList();
+                .filter(key -> key.type.equals(FILER) && key.group.equals(group))
+                .map(Key::address)
+                .sorted()
+                .toList();
     }
 
     /**
@@ -146,7 +155,8 @@ public final class ClusterMembers {
     public synchronized Optional<String> find(String type, String address) {
         return members.keySet().stream()
                 .filter(key -> key.type.equals(type) && sameListener(key.address, address))
-                .map(Key::address).findAny();
+                .map(Key::address)
+                .findAny();
     }
 
     /** Compares two addresses, either of which may omit the gRPC port. */

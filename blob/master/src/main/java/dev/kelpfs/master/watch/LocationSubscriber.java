@@ -20,14 +20,19 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
     private final LocationSubscriptions subscriptions;
     private final boolean kelp;
     private final int store;
+
     @GuardedBy("this")
     private final ServerCallStreamObserver<KeepConnectedResponse> responses;
+
     @GuardedBy("this")
     private final Deque<KeepConnectedResponse> queue = new ArrayDeque<>();
+
     @GuardedBy("this")
     private Optional<KeepConnectedRequest> request = Optional.empty();
+
     @GuardedBy("this")
     private boolean closing;
+
     @GuardedBy("this")
     private boolean ended;
 
@@ -38,7 +43,10 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
      * @param store the signature of the filer's metadata store, or 0 if unknown
      */
     LocationSubscriber(
-            LocationSubscriptions subscriptions, ServerCallStreamObserver<KeepConnectedResponse> responses, boolean kelp, int store) {
+            LocationSubscriptions subscriptions,
+            ServerCallStreamObserver<KeepConnectedResponse> responses,
+            boolean kelp,
+            int store) {
         this.store = store;
         this.subscriptions = subscriptions;
         this.kelp = kelp;

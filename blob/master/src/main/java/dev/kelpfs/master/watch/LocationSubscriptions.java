@@ -49,8 +49,13 @@ public final class LocationSubscriptions implements AutoCloseable {
      * @param onTooSlow called for each client that is disconnected for being too slow
      */
     public LocationSubscriptions(
-            LeadershipStatus leadership, LiveTopology topology, ClusterMembers members, Runnable onFiler, InstantSource clock,
-            RandomGenerator random, Runnable onTooSlow) {
+            LeadershipStatus leadership,
+            LiveTopology topology,
+            ClusterMembers members,
+            Runnable onFiler,
+            InstantSource clock,
+            RandomGenerator random,
+            Runnable onTooSlow) {
         this.leadership = leadership;
         this.topology = topology;
         this.members = members;
@@ -78,7 +83,8 @@ public final class LocationSubscriptions implements AutoCloseable {
     /** Ends all streams. */
     @Override
     public void close() {
-        subscribers.forEach(subscriber -> subscriber.end(Status.UNAVAILABLE.withDescription("master is shutting down")));
+        subscribers.forEach(
+                subscriber -> subscriber.end(Status.UNAVAILABLE.withDescription("master is shutting down")));
     }
 
     /** Starts the subscription once the client has identified itself. */
@@ -88,7 +94,8 @@ public final class LocationSubscriptions implements AutoCloseable {
             if (leader.isEmpty()) {
                 subscriber.end(NotLeader.status());
             } else {
-                subscriber.send(message(VolumeLocation.newBuilder().setLeader(leader.get().withBothPorts())));
+                subscriber.send(message(
+                        VolumeLocation.newBuilder().setLeader(leader.get().withBothPorts())));
                 subscriber.complete();
             }
             return;
@@ -110,7 +117,9 @@ public final class LocationSubscriptions implements AutoCloseable {
     /** Assigns a random address to a request that has none, to tell such clients apart. */
     KeepConnectedRequest withAddress(KeepConnectedRequest request) {
         if (!request.getClientAddress().isEmpty()) return request;
-        return request.toBuilder().setClientAddress(new UUID(random.nextLong(), random.nextLong()).toString()).build();
+        return request.toBuilder()
+                .setClientAddress(new UUID(random.nextLong(), random.nextLong()).toString())
+                .build();
     }
 
     private void sendSnapshot(LocationSubscriber subscriber, List<LocationChange> all) {

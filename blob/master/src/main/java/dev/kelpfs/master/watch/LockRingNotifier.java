@@ -23,10 +23,13 @@ final class LockRingNotifier {
     private final InstantSource clock;
     private final Function<String, List<String>> filersOf;
     private final Consumer<LockRingUpdate> announce;
+
     @GuardedBy("this")
     private final Map<String, Long> changes = new HashMap<>();
+
     @GuardedBy("this")
     private final Map<String, LockRingUpdate> rings = new HashMap<>();
+
     @GuardedBy("this")
     private long version;
 
@@ -67,7 +70,11 @@ final class LockRingNotifier {
         LockRingUpdate ring;
         synchronized (this) {
             if (changes.getOrDefault(group, 0L) != change) return;
-            ring = LockRingUpdate.newBuilder().setFilerGroup(group).addAllServers(filers).setVersion(nextVersion()).build();
+            ring = LockRingUpdate.newBuilder()
+                    .setFilerGroup(group)
+                    .addAllServers(filers)
+                    .setVersion(nextVersion())
+                    .build();
             rings.put(group, ring);
             if (filers.isEmpty()) {
                 changes.remove(group);

@@ -70,19 +70,46 @@ class AssignerLeaseTest implements LiveTopology.Listener {
         registryUpdater = new RegistryUpdater(log, () -> true, topology, InstantSource.system(), ticker);
         registryUpdater.start();
         SplittableRandom random = new SplittableRandom(1);
-        ReplicatedVolumeCreation volumeCreation = new ReplicatedVolumeCreation(topology, new BlockingCreator(), ticker, () -> { },
-                () -> { });
+        ReplicatedVolumeCreation volumeCreation =
+                new ReplicatedVolumeCreation(topology, new BlockingCreator(), ticker, () -> {}, () -> {});
         VolumeGrower grower = new VolumeGrower(
-                GrowthSettings.DEFAULT, topology, new VolumeIds(log), volumeCreation,
-                () -> new GrowthReadiness.Facts(TIMEOUT, 0, false, TIMEOUT), ticker, random, threads);
-        FileKeys keys = new FileKeys(log, new SequentialKeys(), topology.maxCountedKey(), topology.changeSignal()::advance);
+                GrowthSettings.DEFAULT,
+                topology,
+                new VolumeIds(log),
+                volumeCreation,
+                () -> new GrowthReadiness.Facts(TIMEOUT, 0, false, TIMEOUT),
+                ticker,
+                random,
+                threads);
+        FileKeys keys =
+                new FileKeys(log, new SequentialKeys(), topology.maxCountedKey(), topology.changeSignal()::advance);
         keys.start();
-        assigner = new Assigner(topology, keys, grower, AssignWaitPolicy.DEFAULT, () -> Duration.ofMinutes(1), () -> lease, ticker, random,
-                new StripedRandom(random), () -> { });
-        topology.processHeartbeat(new HeartbeatSession(reason -> { }), Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setId("a")
-                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)).addLocationUuids("a")
-                .addVolumes(VolumeInformationMessage.newBuilder().setId(1).setVersion(3)).build());
-        Await.until("the volume is writable", TIMEOUT, () -> topology.writable(options("").key()).size() == 1);
+        assigner = new Assigner(
+                topology,
+                keys,
+                grower,
+                AssignWaitPolicy.DEFAULT,
+                () -> Duration.ofMinutes(1),
+                () -> lease,
+                ticker,
+                random,
+                new StripedRandom(random),
+                () -> {});
+        topology.processHeartbeat(
+                new HeartbeatSession(reason -> {}),
+                Heartbeat.newBuilder()
+                        .setIp("10.0.0.1")
+                        .setPort(8080)
+                        .setId("a")
+                        .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
+                        .addLocationUuids("a")
+                        .addVolumes(
+                                VolumeInformationMessage.newBuilder().setId(1).setVersion(3))
+                        .build());
+        Await.until(
+                "the volume is writable",
+                TIMEOUT,
+                () -> topology.writable(options("").key()).size() == 1);
     }
 
     @AfterEach

@@ -68,7 +68,7 @@ class ForwardedOnceTest {
         try (Socket connection = leader.accept()) {
             if (connection.getInputStream().read() >= 0) requestsReceived.incrementAndGet();
             log.follow(next);
-            while (connection.getInputStream().read() >= 0) { }
+            while (connection.getInputStream().read() >= 0) {}
         } catch (IOException closed) {
             // The test has finished.
         }
@@ -87,7 +87,8 @@ class ForwardedOnceTest {
     @ParameterizedTest
     @ValueSource(strings = {"/vol/vacuum", "/col/delete?collection=a"})
     void cancelsRequestsToPausedLeader(String request) throws Exception {
-        HttpResponse<String> response = sendViaFollower(request, (leader, log) -> stallDuringRequest(leader, log, ServerAddress.parse("127.0.0.1:1")));
+        HttpResponse<String> response = sendViaFollower(
+                request, (leader, log) -> stallDuringRequest(leader, log, ServerAddress.parse("127.0.0.1:1")));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(502);
         assertThat(response.body()).contains("is no longer the leader", "the outcome of the request is unknown");
         assertThat(requestsReceived).hasValue(1);
@@ -97,7 +98,8 @@ class ForwardedOnceTest {
     @Test
     void letsResponsiveFormerLeaderFinishRequest() throws Exception {
         probeResponses.set(Integer.MAX_VALUE);
-        HttpResponse<String> response = sendViaFollower("/vol/grow?count=1", (leader, log) -> transferLeadershipDuringRequest(leader, log));
+        HttpResponse<String> response =
+                sendViaFollower("/vol/grow?count=1", (leader, log) -> transferLeadershipDuringRequest(leader, log));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         assertThat(response.body()).isEqualTo("done");
     }
@@ -115,8 +117,9 @@ class ForwardedOnceTest {
 
     private static void respond(ServerSocket leader, String rest) {
         try (Socket connection = leader.accept()) {
-            BufferedReader request = new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.US_ASCII));
-            while (!request.readLine().isEmpty()) { }
+            BufferedReader request =
+                    new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.US_ASCII));
+            while (!request.readLine().isEmpty()) {}
             connection.getOutputStream().write(("HTTP/1.1 200 OK\r\n" + rest).getBytes(StandardCharsets.US_ASCII));
         } catch (IOException closed) {
             // The test has finished.
@@ -129,14 +132,18 @@ class ForwardedOnceTest {
             if (connection.getInputStream().read() >= 0) requestsReceived.incrementAndGet();
             log.follow(ServerAddress.parse("127.0.0.1:1"));
             long since = System.nanoTime();
-            while (probeResponses.get() > Integer.MAX_VALUE - 3 && System.nanoTime() - since < MAX_NANOS) Thread.onSpinWait();
-            connection.getOutputStream().write("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\ndone".getBytes(StandardCharsets.US_ASCII));
+            while (probeResponses.get() > Integer.MAX_VALUE - 3 && System.nanoTime() - since < MAX_NANOS)
+                Thread.onSpinWait();
+            connection
+                    .getOutputStream()
+                    .write("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\ndone".getBytes(StandardCharsets.US_ASCII));
         } catch (IOException closed) {
             // The test has finished.
         }
     }
 
-    private HttpResponse<String> sendViaFollower(String request, BiConsumer<ServerSocket, FollowerLog> leaderBehavior) throws Exception {
+    private HttpResponse<String> sendViaFollower(String request, BiConsumer<ServerSocket, FollowerLog> leaderBehavior)
+            throws Exception {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -145,12 +152,20 @@ class ForwardedOnceTest {
             FollowerLog log = new FollowerLog(address);
             threads.execute(() -> leaderBehavior.accept(leader, log));
             LeaderTracker leaderTracker = new LeaderTracker(log, () -> address, Ticker.system());
-            LeaderWaitQueue waitQueue = new LeaderWaitQueue(leaderTracker, FollowerLog.QUORUM_POSSIBLE, Ticker.system());
-            LeaderResponseWaiter responseWaiter = new LeaderResponseWaiter(leaderTracker, _ -> probeResponses.getAndDecrement() > 0,
-                    threads, new InstantTicker());
-            try (HttpForwarder forward = new HttpForwarder(waitQueue, responseWaiter, FollowerLog.NEVER_ELECTED, address, threads,
-                    PeerHttpSettings.PLAIN);
-                    HttpServer follower = HttpServer.start(runtime, HttpServerOptions.on(List.of(new InetSocketAddress(loopback, 0))),
+            LeaderWaitQueue waitQueue =
+                    new LeaderWaitQueue(leaderTracker, FollowerLog.QUORUM_POSSIBLE, Ticker.system());
+            LeaderResponseWaiter responseWaiter = new LeaderResponseWaiter(
+                    leaderTracker, _ -> probeResponses.getAndDecrement() > 0, threads, new InstantTicker());
+            try (HttpForwarder forward = new HttpForwarder(
+                            waitQueue,
+                            responseWaiter,
+                            FollowerLog.NEVER_ELECTED,
+                            address,
+                            threads,
+                            PeerHttpSettings.PLAIN);
+                    HttpServer follower = HttpServer.start(
+                            runtime,
+                            HttpServerOptions.on(List.of(new InetSocketAddress(loopback, 0))),
                             Routes.builder().fallback(forward::forward).build());
                     HttpClient client = HttpClient.newHttpClient()) {
                 URI uri = URI.create("http://" + loopback.getHostAddress() + ":" + follower.port() + request);

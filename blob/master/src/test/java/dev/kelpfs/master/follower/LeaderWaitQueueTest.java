@@ -48,10 +48,12 @@ class LeaderWaitQueueTest {
     @Test
     void retriesAreLimited() {
         assertThatThrownBy(() -> waitQueue.atLeader(leader -> {
-            advanceClock(Duration.ofSeconds(5));
-            log.follow(leader.address().equals(FIRST) ? SECOND : FIRST);
-            throw new LeaderWaitQueue.RetryableException("it died, too", null);
-        })).isInstanceOf(LeaderWaitQueue.NoLeaderException.class).hasMessageContaining("it died, too");
+                    advanceClock(Duration.ofSeconds(5));
+                    log.follow(leader.address().equals(FIRST) ? SECOND : FIRST);
+                    throw new LeaderWaitQueue.RetryableException("it died, too", null);
+                }))
+                .isInstanceOf(LeaderWaitQueue.NoLeaderException.class)
+                .hasMessageContaining("it died, too");
     }
 
     @Test

@@ -45,14 +45,24 @@ class PendingLeadershipTest {
         HttpRuntime runtime = HttpRuntime.start(1, InstantSource.system(), Ticker.system());
         HttpServerOptions anyPort = HttpServerOptions.on(List.of(new InetSocketAddress(loopback, 0)));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                HttpServer leader = HttpServer.start(runtime, anyPort,
-                        Routes.builder().fallback(exchange -> exchange.respond(Response.text(200, "by the leader"))).build())) {
+                HttpServer leader = HttpServer.start(
+                        runtime,
+                        anyPort,
+                        Routes.builder()
+                                .fallback(exchange -> exchange.respond(Response.text(200, "by the leader")))
+                                .build())) {
             ServerAddress address = ServerAddress.parse(loopback.getHostAddress() + ":" + leader.port());
             LeaderTracker leaderTracker = new LeaderTracker(new FollowerLog(address), () -> address, Ticker.system());
-            LeaderWaitQueue waitQueue = new LeaderWaitQueue(leaderTracker, FollowerLog.QUORUM_POSSIBLE, Ticker.system());
-            LeaderResponseWaiter responseWaiter = new LeaderResponseWaiter(leaderTracker, _ -> true, threads, Ticker.system());
-            try (HttpForwarder forward = new HttpForwarder(waitQueue, responseWaiter, term, address, threads, PeerHttpSettings.PLAIN);
-                    HttpServer elected = HttpServer.start(runtime, anyPort, Routes.builder().fallback(forward::forward).build());
+            LeaderWaitQueue waitQueue =
+                    new LeaderWaitQueue(leaderTracker, FollowerLog.QUORUM_POSSIBLE, Ticker.system());
+            LeaderResponseWaiter responseWaiter =
+                    new LeaderResponseWaiter(leaderTracker, _ -> true, threads, Ticker.system());
+            try (HttpForwarder forward = new HttpForwarder(
+                            waitQueue, responseWaiter, term, address, threads, PeerHttpSettings.PLAIN);
+                    HttpServer elected = HttpServer.start(
+                            runtime,
+                            anyPort,
+                            Routes.builder().fallback(forward::forward).build());
                     HttpClient client = HttpClient.newHttpClient()) {
                 URI uri = URI.create("http://" + loopback.getHostAddress() + ":" + elected.port() + "/dir/assign");
                 CompletableFuture<HttpResponse<String>> response =
@@ -78,7 +88,9 @@ class PendingLeadershipTest {
         }
 
         void awaitWaiting() throws InterruptedException {
-            assertThat(waiting.await(60, TimeUnit.SECONDS)).as("request is waiting").isTrue();
+            assertThat(waiting.await(60, TimeUnit.SECONDS))
+                    .as("request is waiting")
+                    .isTrue();
         }
 
         void end() {

@@ -62,9 +62,13 @@ class GrowthRulesTest {
 
     @Test
     void mapsReplicaCountToVolumesAndRejectsInvalidSettings() {
-        assertThat(List.of(1, 2, 3, 4, 9)).extracting(GrowthSettings.DEFAULT::volumesFor).containsExactly(7, 6, 3, 1, 1);
-        assertThatThrownBy(() -> new GrowthSettings(0, 6, 3, 1, 0.9, false, false)).hasMessageContaining("copy_1");
-        assertThatThrownBy(() -> new GrowthSettings(7, 6, 3, 1, 1.5, false, false)).hasMessageContaining("threshold");
+        assertThat(List.of(1, 2, 3, 4, 9))
+                .extracting(GrowthSettings.DEFAULT::volumesFor)
+                .containsExactly(7, 6, 3, 1, 1);
+        assertThatThrownBy(() -> new GrowthSettings(0, 6, 3, 1, 0.9, false, false))
+                .hasMessageContaining("copy_1");
+        assertThatThrownBy(() -> new GrowthSettings(7, 6, 3, 1, 1.5, false, false))
+                .hasMessageContaining("threshold");
     }
 
     private static GrowthReadiness.Facts facts(int age, int missing, boolean adopting, int quiet) {

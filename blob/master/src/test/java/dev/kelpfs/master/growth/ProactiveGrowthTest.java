@@ -42,7 +42,8 @@ import org.junit.jupiter.api.Test;
 /** Tests proactive growth. Only the volume servers are faked. */
 class ProactiveGrowthTest implements LiveTopology.Listener {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final LayoutKey KEY = new LayoutKey(CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
+    private static final LayoutKey KEY =
+            new LayoutKey(CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
 
     private final List<String> createdOn = new CopyOnWriteArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -53,6 +54,7 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     private ProactiveGrowth growth;
     /** True if no server has connected recently. */
     private volatile boolean settled = true;
+
     private volatile Duration checkInterval = Duration.ofMillis(20);
     /** Collections that have volumes on disconnected servers. */
     private volatile Set<String> absent = Set.of();
@@ -65,14 +67,23 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         registryUpdater = new RegistryUpdater(log, () -> true, topology, InstantSource.system(), ticker);
         registryUpdater.start();
         SplittableRandom random = new SplittableRandom(1);
-        ReplicatedVolumeCreation volumeCreation = new ReplicatedVolumeCreation(topology, new RecordingCreator(), ticker, () -> { },
-                () -> { });
+        ReplicatedVolumeCreation volumeCreation =
+                new ReplicatedVolumeCreation(topology, new RecordingCreator(), ticker, () -> {}, () -> {});
         VolumeIds ids = new VolumeIds(log);
         ids.observe(1);
         grower = new VolumeGrower(
                 GrowthSettings.DEFAULT, topology, ids, volumeCreation, this::facts, ticker, random, threads);
         growth = new ProactiveGrowth(
-                GrowthSettings.DEFAULT, topology, grower, () -> true, 0, random, ticker, threads, () -> absent, () -> checkInterval);
+                GrowthSettings.DEFAULT,
+                topology,
+                grower,
+                () -> true,
+                0,
+                random,
+                ticker,
+                threads,
+                () -> absent,
+                () -> checkInterval);
     }
 
     @AfterEach
@@ -88,12 +99,19 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         heartbeat("a", "r1", VolumeInformationMessage.newBuilder().setId(1).setVersion(3));
         heartbeat("b", "r2");
         heartbeat("c", "r3");
-        Await.until("the volume is writable", TIMEOUT, () -> topology.writable(KEY).size() == 1);
+        Await.until(
+                "the volume is writable", TIMEOUT, () -> topology.writable(KEY).size() == 1);
         growth.start();
-        Await.until("both other racks have volumes", TIMEOUT, () -> topology.writable(KEY).size() == 5);
+        Await.until(
+                "both other racks have volumes",
+                TIMEOUT,
+                () -> topology.writable(KEY).size() == 5);
         assertThat(createdOn).containsExactlyInAnyOrder("b", "b", "c", "c");
         topology.setRequestedWritable(KEY, 6);
-        Await.until("the requested count is reached", TIMEOUT, () -> topology.writable(KEY).size() == 6);
+        Await.until(
+                "the requested count is reached",
+                TIMEOUT,
+                () -> topology.writable(KEY).size() == 6);
         assertThat(createdOn).as("intermediate checks created nothing").hasSize(5);
     }
 
@@ -102,39 +120,65 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
         heartbeat("a", "r1", VolumeInformationMessage.newBuilder().setId(1).setVersion(3));
         heartbeat("b", "r2");
         heartbeat("c", "r3");
-        Await.until("the volume is writable", TIMEOUT, () -> topology.writable(KEY).size() == 1);
+        Await.until(
+                "the volume is writable", TIMEOUT, () -> topology.writable(KEY).size() == 1);
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch othersAreDone = new CountDownLatch(1);
-        ExecutorService late = Executors.newThreadPerTaskExecutor(task -> Thread.ofVirtual().unstarted(() -> {
-            started.countDown();
-            try {
-                if (othersAreDone.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) task.run();
-            } catch (InterruptedException closed) {
-                Thread.currentThread().interrupt();
-            }
-        }));
+        ExecutorService late =
+                Executors.newThreadPerTaskExecutor(task -> Thread.ofVirtual().unstarted(() -> {
+                    started.countDown();
+                    try {
+                        if (othersAreDone.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) task.run();
+                    } catch (InterruptedException closed) {
+                        Thread.currentThread().interrupt();
+                    }
+                }));
         growth.close();
-        growth = new ProactiveGrowth(GrowthSettings.DEFAULT, topology, grower, () -> true, 0, new SplittableRandom(1), Ticker.system(),
-                late, () -> absent, () -> checkInterval);
+        growth = new ProactiveGrowth(
+                GrowthSettings.DEFAULT,
+                topology,
+                grower,
+                () -> true,
+                0,
+                new SplittableRandom(1),
+                Ticker.system(),
+                late,
+                () -> absent,
+                () -> checkInterval);
         growth.start();
         assertThat(started.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         heartbeat("b", "r2", VolumeInformationMessage.newBuilder().setId(2).setVersion(3));
-        Await.until("a client has obtained a volume in the meantime", TIMEOUT, () -> topology.writable(KEY).size() == 2);
+        Await.until(
+                "a client has obtained a volume in the meantime",
+                TIMEOUT,
+                () -> topology.writable(KEY).size() == 2);
         othersAreDone.countDown();
-        Await.until("the last rack has volumes", TIMEOUT, () -> topology.writable(KEY).size() == 4);
+        Await.until(
+                "the last rack has volumes",
+                TIMEOUT,
+                () -> topology.writable(KEY).size() == 4);
         assertThat(createdOn).containsExactly("c", "c");
     }
 
     @Test
     void spreadsSingleServerLayoutsToNewServer() throws Exception {
         checkInterval = TIMEOUT.multipliedBy(10);
-        heartbeat("a", "r", VolumeInformationMessage.newBuilder().setId(1).setVersion(3),
+        heartbeat(
+                "a",
+                "r",
+                VolumeInformationMessage.newBuilder().setId(1).setVersion(3),
                 VolumeInformationMessage.newBuilder().setId(2).setVersion(3));
-        Await.until("the volumes are writable", TIMEOUT, () -> topology.writable(KEY).size() == 2);
+        Await.until(
+                "the volumes are writable",
+                TIMEOUT,
+                () -> topology.writable(KEY).size() == 2);
         growth.start();
         heartbeat("b", "r");
         growth.serverJoined();
-        Await.until("a volume exists on another server", TIMEOUT, () -> topology.writable(KEY).size() == 3);
+        Await.until(
+                "a volume exists on another server",
+                TIMEOUT,
+                () -> topology.writable(KEY).size() == 3);
         assertThat(createdOn).containsExactly("b");
     }
 
@@ -142,33 +186,55 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     void skipsCollectionsWithMissingServersOnJoin() throws Exception {
         checkInterval = TIMEOUT.multipliedBy(10);
         absent = Set.of("");
-        heartbeat("a", "r", VolumeInformationMessage.newBuilder().setId(1).setVersion(3),
-                VolumeInformationMessage.newBuilder().setId(2).setVersion(3), pictures(3), pictures(4),
+        heartbeat(
+                "a",
+                "r",
+                VolumeInformationMessage.newBuilder().setId(1).setVersion(3),
+                VolumeInformationMessage.newBuilder().setId(2).setVersion(3),
+                pictures(3),
+                pictures(4),
                 pictures(5).setCollection("over").setReadOnly(true));
-        LayoutKey pictures = new LayoutKey(new CollectionName("pictures"), ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
-        Await.until("the volumes are writable", TIMEOUT,
-                () -> topology.writable(KEY).size() == 2 && topology.writable(pictures).size() == 2);
+        LayoutKey pictures =
+                new LayoutKey(new CollectionName("pictures"), ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
+        Await.until(
+                "the volumes are writable",
+                TIMEOUT,
+                () -> topology.writable(KEY).size() == 2
+                        && topology.writable(pictures).size() == 2);
         growth.start();
         heartbeat("b", "r");
         growth.serverJoined();
-        Await.until("the other collection grows", TIMEOUT, () -> topology.writable(pictures).size() == 3);
+        Await.until(
+                "the other collection grows",
+                TIMEOUT,
+                () -> topology.writable(pictures).size() == 3);
         assertThat(topology.writable(KEY).size()).isEqualTo(2);
-        assertThat(createdOn).as("the read-only collection does not grow either").hasSize(1);
+        assertThat(createdOn)
+                .as("the read-only collection does not grow either")
+                .hasSize(1);
     }
 
     @Test
     void noProactiveGrowthForDeletedCollections() throws Exception {
         heartbeat("a", "r", pictures(3));
-        LayoutKey pictures = new LayoutKey(new CollectionName("pictures"), ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
-        Await.until("the volume is writable", TIMEOUT, () -> topology.writable(pictures).size() == 1);
-        GrowthRequest ahead = new GrowthRequest(pictures, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 1, 0, 0, true);
+        LayoutKey pictures =
+                new LayoutKey(new CollectionName("pictures"), ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
+        Await.until(
+                "the volume is writable",
+                TIMEOUT,
+                () -> topology.writable(pictures).size() == 1);
+        GrowthRequest ahead =
+                new GrowthRequest(pictures, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 1, 0, 0, true);
         grower.cancelGrowth("pictures", 1);
         assertThat(grower.growProactively(ahead).result()).isInstanceOf(Growth.Result.Failed.class);
         grower.deletionEnded("pictures");
-        assertThat(grower.growProactively(ahead).await(TIMEOUT.toSeconds())).as("the deletion failed")
+        assertThat(grower.growProactively(ahead).await(TIMEOUT.toSeconds()))
+                .as("the deletion failed")
                 .isInstanceOf(Growth.Result.Grown.class);
         topology.collectionRemoved("a", "pictures");
-        assertThat(grower.growProactively(ahead).result()).as("the collection is deleted").isInstanceOf(Growth.Result.Failed.class);
+        assertThat(grower.growProactively(ahead).result())
+                .as("the collection is deleted")
+                .isInstanceOf(Growth.Result.Failed.class);
     }
 
     private static VolumeInformationMessage.Builder pictures(int id) {
@@ -179,31 +245,46 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     void spreadsVolumesAcrossServersStartedTogether() throws Exception {
         settled = false;
         heartbeat("a", "r");
-        Growth started = grower.grow(new GrowthRequest(KEY, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 0, 0, false));
-        Await.until("the requester can write", TIMEOUT, () -> topology.writable(KEY).size() == 1);
-        Await.until("new requests no longer wait for the remaining volumes", TIMEOUT, () -> grower.findRunning(started.request()).isEmpty());
+        Growth started = grower.grow(
+                new GrowthRequest(KEY, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 0, 0, false));
+        Await.until(
+                "the requester can write", TIMEOUT, () -> topology.writable(KEY).size() == 1);
+        Await.until(
+                "new requests no longer wait for the remaining volumes",
+                TIMEOUT,
+                () -> grower.findRunning(started.request()).isEmpty());
         assertThat(started.isDone()).isFalse();
         for (String id : List.of("b", "c", "d", "e")) heartbeat(id, "r");
         settled = true;
         topology.changeSignal().advance();
         assertThat(started.await(TIMEOUT.toSeconds())).isEqualTo(new Growth.Result.Grown(7, 7, ""));
-        assertThat(Set.copyOf(createdOn)).as("not all volumes are on the first server").hasSizeGreaterThan(1);
+        assertThat(Set.copyOf(createdOn))
+                .as("not all volumes are on the first server")
+                .hasSizeGreaterThan(1);
     }
 
     /** Many buckets hold only a few files. If each got several volumes, a few buckets would use up all slots. */
     @Test
     void namedCollectionStartsWithOneVolumeAndGrowsOnUse() throws Exception {
         for (String id : List.of("a", "b", "c")) heartbeat(id, "r");
-        LayoutKey pictures = new LayoutKey(new CollectionName("pictures"), ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
-        GrowthRequest request = new GrowthRequest(pictures, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 0, 0, false);
+        LayoutKey pictures =
+                new LayoutKey(new CollectionName("pictures"), ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
+        GrowthRequest request =
+                new GrowthRequest(pictures, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), 0, 0, 0, false);
         assertThat(grower.grow(request).await(TIMEOUT.toSeconds())).isEqualTo(new Growth.Result.Grown(1, 1, ""));
-        Await.until("the volume is writable", TIMEOUT, () -> topology.writable(pictures).size() == 1);
+        Await.until(
+                "the volume is writable",
+                TIMEOUT,
+                () -> topology.writable(pictures).size() == 1);
         assertThat(topology.writable(pictures).volumes().getFirst().isInUse()).isFalse();
         topology.writable(pictures).volumes().getFirst().addPending(1001, 1);
         assertThat(topology.writable(pictures).volumes().getFirst().isInUse()).isTrue();
         grower.growIfSmall(request);
         grower.growIfSmall(request);
-        Await.until("the collection has the default volume count", TIMEOUT, () -> topology.writable(pictures).size() == 7);
+        Await.until(
+                "the collection has the default volume count",
+                TIMEOUT,
+                () -> topology.writable(pictures).size() == 7);
         grower.growIfSmall(request);
         assertThat(createdOn).hasSize(7);
     }
@@ -213,11 +294,17 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
     }
 
     private void heartbeat(String id, String rack, VolumeInformationMessage.Builder... volumes) {
-        Heartbeat.Builder heartbeat = Heartbeat.newBuilder().setIp("10.0.0.1").setPort(id.charAt(0)).setId(id)
-                .setDataCenter("dc").setRack(rack).addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
-                .addLocationUuids(id).setHasNoVolumes(volumes.length == 0);
+        Heartbeat.Builder heartbeat = Heartbeat.newBuilder()
+                .setIp("10.0.0.1")
+                .setPort(id.charAt(0))
+                .setId(id)
+                .setDataCenter("dc")
+                .setRack(rack)
+                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
+                .addLocationUuids(id)
+                .setHasNoVolumes(volumes.length == 0);
         for (VolumeInformationMessage.Builder volume : volumes) heartbeat.addVolumes(volume);
-        topology.processHeartbeat(new HeartbeatSession(reason -> { }), heartbeat.build());
+        topology.processHeartbeat(new HeartbeatSession(reason -> {}), heartbeat.build());
     }
 
     private final class RecordingCreator implements VolumeCreator {

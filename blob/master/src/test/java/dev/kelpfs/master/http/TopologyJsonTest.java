@@ -11,6 +11,7 @@ class TopologyJsonTest {
     void listsAtMostHundredVolumesAsRanges() {
         assertThat(TopologyJson.ranges(List.of())).isEmpty();
         assertThat(TopologyJson.ranges(List.of(1, 2, 3, 5, 7, 8))).isEqualTo("1-3 5 7-8");
-        assertThat(TopologyJson.ranges(IntStream.rangeClosed(1, 150).boxed().toList())).isEqualTo("1-100 ...");
+        assertThat(TopologyJson.ranges(IntStream.rangeClosed(1, 150).boxed().toList()))
+                .isEqualTo("1-100 ...");
     }
 }

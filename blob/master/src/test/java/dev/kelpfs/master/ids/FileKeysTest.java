@@ -75,7 +75,10 @@ class FileKeysTest {
             keys.skip(0);
             // Consume keys until the next block is reserved, which raises the high-water mark.
             for (long key = 1; key < 90_000; key = await(keys, 1000).getAsLong()) continue;
-            Await.until("the next keys are reserved", Duration.ofSeconds(60), () -> log.read(MasterState::highestKey) > 1L << 32);
+            Await.until(
+                    "the next keys are reserved",
+                    Duration.ofSeconds(60),
+                    () -> log.read(MasterState::highestKey) > 1L << 32);
             keys.observe(2_000_000_000L);
             assertThat(await(keys, 1).getAsLong()).isGreaterThan(2_000_000_000L);
         }
@@ -109,7 +112,8 @@ class FileKeysTest {
     void keysAreUniqueAcrossClockJumps() throws Exception {
         Instant start = Instant.parse("2026-12-18T00:00:00Z");
         // Each clock reading is a random instant within one hour, so time goes backward as often as forward.
-        assertKeysAreUnique(random -> new SnowflakeKeys(random.nextInt(1024), () -> start.plusMillis(random.nextInt(3_600_000))));
+        assertKeysAreUnique(
+                random -> new SnowflakeKeys(random.nextInt(1024), () -> start.plusMillis(random.nextInt(3_600_000))));
     }
 
     private static void assertKeysAreUnique(Function<RandomGenerator, Numbering> numberings) throws Exception {
@@ -121,12 +125,15 @@ class FileKeysTest {
             for (int incarnation = 0; incarnation < 4; incarnation++) {
                 FaultyDisk faulty = new FaultyDisk(disk, FaultPlan.crashAt(random.nextInt(1, 25), random.nextInt(120)));
                 highest = runUntilCrash(faulty, numberings.apply(random), highest, random);
-                disk = random.nextBoolean() ? faulty.afterProcessDeath() : faulty.afterPowerLoss(PowerLossChoices.random(random));
+                disk = random.nextBoolean()
+                        ? faulty.afterProcessDeath()
+                        : faulty.afterPowerLoss(PowerLossChoices.random(random));
             }
         }
     }
 
-    private static long runUntilCrash(Disk disk, Numbering numbering, long highestBefore, RandomGenerator random) throws InterruptedException {
+    private static long runUntilCrash(Disk disk, Numbering numbering, long highestBefore, RandomGenerator random)
+            throws InterruptedException {
         long highest = highestBefore;
         Semaphore refilled = new Semaphore(0);
         try (LocalLog log = open(disk)) {
@@ -153,7 +160,7 @@ class FileKeysTest {
     }
 
     private static FileKeys keys(LocalLog log) {
-        FileKeys keys = new FileKeys(log, new SequentialKeys(), MAX_KEY, () -> { });
+        FileKeys keys = new FileKeys(log, new SequentialKeys(), MAX_KEY, () -> {});
         keys.start();
         return keys;
     }

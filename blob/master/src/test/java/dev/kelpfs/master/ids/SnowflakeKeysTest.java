@@ -16,6 +16,7 @@ class SnowflakeKeysTest {
     private static final Instant START = Instant.parse("2026-12-18T00:00:00Z");
     /** 508,717,025,343 ms after the snowflake epoch, node 5, sequence 0. */
     private static final long FIRST = 2_133_713_854_264_266_752L;
+
     private static final long MILLI = 1L << 22;
 
     private Instant now = START;
@@ -85,14 +86,18 @@ class SnowflakeKeysTest {
                 }
             }));
         }
-        for (Thread taker : takers) assertThat(taker.join(Duration.ofSeconds(60))).isTrue();
+        for (Thread taker : takers)
+            assertThat(taker.join(Duration.ofSeconds(60))).isTrue();
         assertThat(seen).hasSize(4 * 20_000 * 2).doesNotContain(Numbering.Block.EXHAUSTED);
     }
 
     @Test
     void defaultNodeIdIsHashOfName() {
-        assertThat(SnowflakeKeys.of(0, "localhost:9333", InstantSource.system()).node()).isEqualTo(934);
-        assertThat(SnowflakeKeys.of(7, "localhost:9333", InstantSource.system()).node()).isEqualTo(7);
-        assertThatThrownBy(() -> new SnowflakeKeys(1024, InstantSource.system())).hasMessageContaining("between 0 and 1023, got 1024");
+        assertThat(SnowflakeKeys.of(0, "localhost:9333", InstantSource.system()).node())
+                .isEqualTo(934);
+        assertThat(SnowflakeKeys.of(7, "localhost:9333", InstantSource.system()).node())
+                .isEqualTo(7);
+        assertThatThrownBy(() -> new SnowflakeKeys(1024, InstantSource.system()))
+                .hasMessageContaining("between 0 and 1023, got 1024");
     }
 }

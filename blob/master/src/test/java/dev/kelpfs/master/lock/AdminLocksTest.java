@@ -21,7 +21,8 @@ class AdminLocksTest {
         AdminLocks.Outcome.Leased first = leased("shell", 0, 0);
         assertThat(first.token()).isPositive();
         assertThat(first.sinceEpochNanos()).isEqualTo(100_000_000_005L);
-        assertThat(locks.lease("shell", "other", "", 0, 0)).isEqualTo(new AdminLocks.Outcome.Held("me", "moving volumes"));
+        assertThat(locks.lease("shell", "other", "", 0, 0))
+                .isEqualTo(new AdminLocks.Outcome.Held("me", "moving volumes"));
         assertThat(locks.lease("shell", "other", "", first.token() + 1, first.sinceEpochNanos()))
                 .isInstanceOf(AdminLocks.Outcome.Held.class);
         locks.release("shell", first.token(), first.sinceEpochNanos() + 1);
@@ -53,7 +54,8 @@ class AdminLocksTest {
         advanceClock(Duration.ofSeconds(9));
         AdminLocks.Outcome.Leased fourth = leased("shell", third.token(), third.sinceEpochNanos());
         // Older tokens are invalid once the client has received a newer one.
-        assertThat(locks.lease("shell", "me", "", first.token(), first.sinceEpochNanos())).isInstanceOf(AdminLocks.Outcome.Held.class);
+        assertThat(locks.lease("shell", "me", "", first.token(), first.sinceEpochNanos()))
+                .isInstanceOf(AdminLocks.Outcome.Held.class);
         locks.release("shell", first.token(), first.sinceEpochNanos());
         assertThat(locks.holders()).hasSize(1);
         assertThat(fourth.token()).isNotEqualTo(third.token());
@@ -78,7 +80,8 @@ class AdminLocksTest {
         assertThat(other.continues(second)).isFalse();
         assertThat(locks.isHeld("shell", second)).isFalse();
         locks.release("shell", other.token(), other.sinceEpochNanos());
-        assertThat(leased("shell", second.token(), second.sinceEpochNanos()).continues(second)).isFalse();
+        assertThat(leased("shell", second.token(), second.sinceEpochNanos()).continues(second))
+                .isFalse();
     }
 
     @Test
@@ -96,9 +99,11 @@ class AdminLocksTest {
         for (int i = 0; i < 1000; i++) leased("lock" + i, 0, 0);
         assertThat(locks.lease("one more", "me", "", 0, 0)).isEqualTo(new AdminLocks.Outcome.TooMany(1000));
         advanceClock(Duration.ofSeconds(10));
-        assertThat(locks.lease("one more", "me", "x".repeat(1 << 20), 0, 0)).isInstanceOf(AdminLocks.Outcome.Leased.class);
+        assertThat(locks.lease("one more", "me", "x".repeat(1 << 20), 0, 0))
+                .isInstanceOf(AdminLocks.Outcome.Leased.class);
         assertThat(locks.holder("one more").orElseThrow().message()).hasSize(1024);
-        assertThatThrownBy(() -> locks.lease("x".repeat(257), "me", "", 0, 0)).hasMessageContaining("at most 256 characters");
+        assertThatThrownBy(() -> locks.lease("x".repeat(257), "me", "", 0, 0))
+                .hasMessageContaining("at most 256 characters");
     }
 
     private AdminLocks.Outcome.Leased leased(String name, long token, long since) {

@@ -21,8 +21,14 @@ class MasterMetricsTest {
     void exportsMetricNamesThatDashboardsExpect() throws Exception {
         PrometheusRegistry registry = new PrometheusRegistry();
         MasterMetrics metrics = new MasterMetrics(registry, Instant.ofEpochSecond(5));
-        metrics.watch(() -> true, () -> List.of(new LayoutUse(
-                new LayoutKey(new CollectionName("photos"), ReplicaPlacement.parse("001"), Ttl.NONE, DiskType.HDD), 7, 2, 1)));
+        metrics.watch(
+                () -> true,
+                () -> List.of(new LayoutUse(
+                        new LayoutKey(
+                                new CollectionName("photos"), ReplicaPlacement.parse("001"), Ttl.NONE, DiskType.HDD),
+                        7,
+                        2,
+                        1)));
         metrics.heartbeat("total");
         metrics.heartbeat("total");
         metrics.volumeCreated();
@@ -35,9 +41,12 @@ class MasterMetricsTest {
                 .contains("SeaweedFS_master_pick_for_write_error 1.0")
                 .contains("SeaweedFS_master_broadcast_to_full 0.0")
                 .contains("SeaweedFS_master_is_leader 1.0")
-                .contains("SeaweedFS_master_volume_layout_writable{collection=\"photos\",disk=\"hdd\",rp=\"001\",ttl=\"\"} 7.0")
-                .contains("SeaweedFS_master_volume_layout_crowded{collection=\"photos\",disk=\"hdd\",rp=\"001\",ttl=\"\"} 2.0")
-                .contains("SeaweedFS_master_under_replicated_volumes{collection=\"photos\",disk=\"hdd\",rp=\"001\",ttl=\"\"} 1.0")
+                .contains(
+                        "SeaweedFS_master_volume_layout_writable{collection=\"photos\",disk=\"hdd\",rp=\"001\",ttl=\"\"} 7.0")
+                .contains(
+                        "SeaweedFS_master_volume_layout_crowded{collection=\"photos\",disk=\"hdd\",rp=\"001\",ttl=\"\"} 2.0")
+                .contains(
+                        "SeaweedFS_master_under_replicated_volumes{collection=\"photos\",disk=\"hdd\",rp=\"001\",ttl=\"\"} 1.0")
                 .contains("SeaweedFS_master_start_time_seconds 5.0");
     }
 }

@@ -32,18 +32,30 @@ class PlacementRuleTest {
                 }
                 case PlacementResult.Impossible(var reason) -> {
                     rejected++;
-                    assertThat(exists(withFreeSlots(candidates), constraints)).as(reason + " in " + candidates).isFalse();
+                    assertThat(exists(withFreeSlots(candidates), constraints))
+                            .as(reason + " in " + candidates)
+                            .isFalse();
                 }
                 case PlacementResult.NoSlots(var reason) -> {
                     rejected++;
-                    assertThat(exists(candidates, constraints)).as(reason + " in " + candidates).isFalse();
-                    assertThat(exists(allResponsive(candidates), constraints)).as(reason + " in " + candidates).isFalse();
-                    assertThat(exists(withFreeSlots(candidates), constraints)).as(reason + " in " + candidates).isTrue();
+                    assertThat(exists(candidates, constraints))
+                            .as(reason + " in " + candidates)
+                            .isFalse();
+                    assertThat(exists(allResponsive(candidates), constraints))
+                            .as(reason + " in " + candidates)
+                            .isFalse();
+                    assertThat(exists(withFreeSlots(candidates), constraints))
+                            .as(reason + " in " + candidates)
+                            .isTrue();
                 }
                 case PlacementResult.Unavailable(var reason) -> {
                     unavailable++;
-                    assertThat(exists(candidates, constraints)).as(reason + " in " + candidates).isFalse();
-                    assertThat(exists(allResponsive(candidates), constraints)).as(reason + " in " + candidates).isTrue();
+                    assertThat(exists(candidates, constraints))
+                            .as(reason + " in " + candidates)
+                            .isFalse();
+                    assertThat(exists(allResponsive(candidates), constraints))
+                            .as(reason + " in " + candidates)
+                            .isTrue();
                 }
             }
         }
@@ -57,9 +69,11 @@ class PlacementRuleTest {
     void failureReportsCauseAndRemedy() {
         List<CandidateNode> one = List.of(new CandidateNode("a", "dc1", "r1", "h1", 5));
         assertThat(reason(List.of(), "000")).contains("no volume server is connected");
-        assertThat(reason(one, "001")).isEqualTo("replication 001 needs 2 servers in one rack, 1 is known; start another volume server");
+        assertThat(reason(one, "001"))
+                .isEqualTo("replication 001 needs 2 servers in one rack, 1 is known; start another volume server");
         assertThat(reason(one, "010"))
-                .isEqualTo("replication 010 needs 2 racks in one data center, 1 is known; start a volume server with -rack");
+                .isEqualTo(
+                        "replication 010 needs 2 racks in one data center, 1 is known; start a volume server with -rack");
         assertThat(reason(one, "100"))
                 .isEqualTo("replication 100 needs 2 data centers, 1 is known; start a volume server with -dataCenter");
     }
@@ -69,9 +83,11 @@ class PlacementRuleTest {
         List<CandidateNode> one = List.of(new CandidateNode("a", "dc1", "r1", "h1", 5));
         assertThat(reason(one, new PlacementConstraints(ReplicaPlacement.SINGLE, DiskType.HDD, "dc9", "", "")))
                 .contains("data center dc9 not found in topology");
-        assertThat(reason(one, new PlacementConstraints(ReplicaPlacement.SINGLE, DiskType.HDD, "", "r9", ""))).contains("no rack r9")
+        assertThat(reason(one, new PlacementConstraints(ReplicaPlacement.SINGLE, DiskType.HDD, "", "r9", "")))
+                .contains("no rack r9")
                 .contains("dc1/r1");
-        assertThat(reason(one, new PlacementConstraints(ReplicaPlacement.SINGLE, DiskType.HDD, "", "", "b"))).contains("no server b")
+        assertThat(reason(one, new PlacementConstraints(ReplicaPlacement.SINGLE, DiskType.HDD, "", "", "b")))
+                .contains("no server b")
                 .contains("dc1/r1/a");
     }
 
@@ -79,7 +95,8 @@ class PlacementRuleTest {
     void failureIncludesDiskTypeUnlessHdd() {
         ReplicaPlacement twoRacks = ReplicaPlacement.parse("010");
         PlacementConstraints onSsd = new PlacementConstraints(twoRacks, new DiskType("ssd"), "", "", "");
-        assertThat(reason(List.of(), onSsd)).isEqualTo("no volume server with ssd disks is connected; start one with -disk=ssd");
+        assertThat(reason(List.of(), onSsd))
+                .isEqualTo("no volume server with ssd disks is connected; start one with -disk=ssd");
         assertThat(reason(List.of(new CandidateNode("a", "dc1", "r1", "h1", 5)), onSsd))
                 .isEqualTo("replication 010 on ssd disks needs 2 racks in one data center, 1 is known;"
                         + " start a volume server with -rack and -disk=ssd");
@@ -96,25 +113,34 @@ class PlacementRuleTest {
 
     @Test
     void reportsSilentAndMaintenanceServers() {
-        CandidateNode silent = new CandidateNode("b", "dc1", "r1", "h2", 5, new UnavailabilityReason.Silent(Duration.ofSeconds(20)));
-        CandidateNode inMaintenance = new CandidateNode("c", "dc1", "r1", "h2", 5, new UnavailabilityReason.Maintenance());
+        CandidateNode silent =
+                new CandidateNode("b", "dc1", "r1", "h2", 5, new UnavailabilityReason.Silent(Duration.ofSeconds(20)));
+        CandidateNode inMaintenance =
+                new CandidateNode("c", "dc1", "r1", "h2", 5, new UnavailabilityReason.Maintenance());
         PlacementConstraints constraints = PlacementConstraints.anywhere(ReplicaPlacement.parse("001"));
-        assertThat(PlacementRule.choose(List.of(new CandidateNode("a", "dc1", "r1", "h1", 5), silent), constraints, ANY))
+        assertThat(PlacementRule.choose(
+                        List.of(new CandidateNode("a", "dc1", "r1", "h1", 5), silent), constraints, ANY))
                 .isEqualTo(new PlacementResult.Unavailable(
-                "volume server b has not sent a heartbeat for 20 s; if it is down, restart or replace it"));
-        assertThat(PlacementRule.choose(List.of(new CandidateNode("a", "dc1", "r1", "h1", 5), inMaintenance), constraints, ANY))
-                .isInstanceOfSatisfying(PlacementResult.NoSlots.class, rejected -> assertThat(rejected.reason())
-                        .contains("in maintenance: c"));
+                        "volume server b has not sent a heartbeat for 20 s; if it is down, restart or replace it"));
+        assertThat(PlacementRule.choose(
+                        List.of(new CandidateNode("a", "dc1", "r1", "h1", 5), inMaintenance), constraints, ANY))
+                .isInstanceOfSatisfying(
+                        PlacementResult.NoSlots.class,
+                        rejected -> assertThat(rejected.reason()).contains("in maintenance: c"));
     }
 
     @Test
     void prefersDistinctHostsWithinRack() {
         List<CandidateNode> candidates = List.of(
-                new CandidateNode("a", "dc", "r", "h1", 100), new CandidateNode("b", "dc", "r", "h1", 100),
-                        new CandidateNode("c", "dc", "r", "h2", 1));
+                new CandidateNode("a", "dc", "r", "h1", 100),
+                new CandidateNode("b", "dc", "r", "h1", 100),
+                new CandidateNode("c", "dc", "r", "h2", 1));
         for (int i = 0; i < 100; i++) {
-            PlacementResult choice = PlacementRule.choose(candidates, PlacementConstraints.anywhere(ReplicaPlacement.parse("001")), ANY);
-            assertThat(((PlacementResult.Chosen) choice).servers()).extracting(CandidateNode::host).containsExactlyInAnyOrder("h1", "h2");
+            PlacementResult choice =
+                    PlacementRule.choose(candidates, PlacementConstraints.anywhere(ReplicaPlacement.parse("001")), ANY);
+            assertThat(((PlacementResult.Chosen) choice).servers())
+                    .extracting(CandidateNode::host)
+                    .containsExactlyInAnyOrder("h1", "h2");
         }
     }
 
@@ -132,7 +158,12 @@ class PlacementRuleTest {
             for (int rack = random.nextInt(4); rack > 0; rack--) {
                 for (int node = random.nextInt(4); node > 0; node--) {
                     String id = "n" + dc + rack + node;
-                    candidates.add(new CandidateNode(id, "dc" + dc, "r" + rack, "h" + random.nextInt(3), random.nextInt(-1, 4),
+                    candidates.add(new CandidateNode(
+                            id,
+                            "dc" + dc,
+                            "r" + rack,
+                            "h" + random.nextInt(3),
+                            random.nextInt(-1, 4),
                             unavailability(random)));
                 }
             }
@@ -153,15 +184,22 @@ class PlacementRuleTest {
         ReplicaPlacement replication = new ReplicaPlacement(random.nextInt(3), random.nextInt(3), random.nextInt(3));
         if (candidates.isEmpty()) return PlacementConstraints.anywhere(replication);
         CandidateNode some = candidates.get(random.nextInt(candidates.size()));
-        return new PlacementConstraints(replication, DiskType.HDD, random.nextInt(4) == 0 ? some.dataCenter() : "",
-                random.nextInt(4) == 0 ? some.rack() : "", random.nextInt(6) == 0 ? some.nodeId() : "");
+        return new PlacementConstraints(
+                replication,
+                DiskType.HDD,
+                random.nextInt(4) == 0 ? some.dataCenter() : "",
+                random.nextInt(4) == 0 ? some.rack() : "",
+                random.nextInt(6) == 0 ? some.nodeId() : "");
     }
 
     private static void assertFits(List<CandidateNode> servers, PlacementConstraints constraints) {
         ReplicaPlacement replication = constraints.replication();
         CandidateNode main = servers.getFirst();
         assertThat(constraints.admits(main)).isTrue();
-        assertThat(servers).hasSize(replication.replicaCount()).doesNotHaveDuplicates().allMatch(PlacementRuleTest::isFree);
+        assertThat(servers)
+                .hasSize(replication.replicaCount())
+                .doesNotHaveDuplicates()
+                .allMatch(PlacementRuleTest::isFree);
         List<CandidateNode> sameRack = new ArrayList<>();
         List<CandidateNode> sameCenter = new ArrayList<>();
         List<CandidateNode> elsewhere = new ArrayList<>();
@@ -171,21 +209,34 @@ class PlacementRuleTest {
             else sameRack.add(candidate);
         }
         assertThat(sameRack).hasSize(replication.otherServers());
-        assertThat(sameCenter).extracting(CandidateNode::rack).hasSize(replication.otherRacks()).doesNotHaveDuplicates();
-        assertThat(elsewhere).extracting(CandidateNode::dataCenter).hasSize(replication.otherDataCenters()).doesNotHaveDuplicates();
+        assertThat(sameCenter)
+                .extracting(CandidateNode::rack)
+                .hasSize(replication.otherRacks())
+                .doesNotHaveDuplicates();
+        assertThat(elsewhere)
+                .extracting(CandidateNode::dataCenter)
+                .hasSize(replication.otherDataCenters())
+                .doesNotHaveDuplicates();
     }
 
     /** Returns whether a valid placement exists, trying each candidate as the primary replica. */
     private static boolean exists(List<CandidateNode> candidates, PlacementConstraints constraints) {
-        List<CandidateNode> free = candidates.stream().filter(PlacementRuleTest::isFree).toList();
+        List<CandidateNode> free =
+                candidates.stream().filter(PlacementRuleTest::isFree).toList();
         return free.stream().filter(constraints::admits).anyMatch(main -> {
             long onRack = free.stream()
-                    .filter(candidate -> candidate.dataCenter().equals(main.dataCenter()) && candidate.rack().equals(main.rack())).count();
-            long racks = free.stream().filter(candidate -> candidate.dataCenter().equals(main.dataCenter())).map(CandidateNode::rack)
+                    .filter(candidate -> candidate.dataCenter().equals(main.dataCenter())
+                            && candidate.rack().equals(main.rack()))
+                    .count();
+            long racks = free.stream()
+                    .filter(candidate -> candidate.dataCenter().equals(main.dataCenter()))
+                    .map(CandidateNode::rack)
                     .distinct()
                     .count();
-            long centers = free.stream().map(CandidateNode::dataCenter).distinct().count();
-            return onRack > constraints.replication().otherServers() && racks > constraints.replication().otherRacks()
+            long centers =
+                    free.stream().map(CandidateNode::dataCenter).distinct().count();
+            return onRack > constraints.replication().otherServers()
+                    && racks > constraints.replication().otherRacks()
                     && centers > constraints.replication().otherDataCenters();
         });
     }
@@ -196,13 +247,22 @@ class PlacementRuleTest {
 
     /** Returns the candidates as they would be if all unresponsive servers had recovered. */
     private static List<CandidateNode> allResponsive(List<CandidateNode> candidates) {
-        return candidates.stream().map(candidate -> candidate.unavailability() instanceof UnavailabilityReason.Maintenance ? candidate
-                : new CandidateNode(candidate.nodeId(), candidate.dataCenter(), candidate.rack(), candidate.host(), candidate.freeSlots()))
+        return candidates.stream()
+                .map(candidate -> candidate.unavailability() instanceof UnavailabilityReason.Maintenance
+                        ? candidate
+                        : new CandidateNode(
+                                candidate.nodeId(),
+                                candidate.dataCenter(),
+                                candidate.rack(),
+                                candidate.host(),
+                                candidate.freeSlots()))
                 .toList();
     }
 
     private static List<CandidateNode> withFreeSlots(List<CandidateNode> candidates) {
-        return candidates.stream().map(candidate -> new CandidateNode(candidate.nodeId(), candidate.dataCenter(), candidate.rack(),
-                candidate.host(), 1)).toList();
+        return candidates.stream()
+                .map(candidate -> new CandidateNode(
+                        candidate.nodeId(), candidate.dataCenter(), candidate.rack(), candidate.host(), 1))
+                .toList();
     }
 }

@@ -27,8 +27,12 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class EarlyPingsTest {
-    private static final RegisteredNode NODE =
-            RegisteredNode.newBuilder().setId("n").setAddress("10.0.0.1:8080").setGrpcPort(18080).setUp(true).build();
+    private static final RegisteredNode NODE = RegisteredNode.newBuilder()
+            .setId("n")
+            .setAddress("10.0.0.1:8080")
+            .setGrpcPort(18080)
+            .setUp(true)
+            .build();
 
     /** Without the retry, a dead server would be considered up for a minute. */
     @Test
@@ -51,10 +55,14 @@ class EarlyPingsTest {
     /** A log that follows a leader until the test removes it. */
     private static final class LeaderlessLog implements StateLog {
         private final MasterState state = new MasterState();
-        private Consumer<Leadership> listener = _ -> { };
+        private Consumer<Leadership> listener = _ -> {};
 
         LeaderlessLog() throws Exception {
-            state.apply(1, StateCommands.splitRegistryChange(ChangeRegistry.newBuilder().addNodes(NODE).build()).getFirst());
+            state.apply(
+                    1,
+                    StateCommands.splitRegistryChange(
+                                    ChangeRegistry.newBuilder().addNodes(NODE).build())
+                            .getFirst());
         }
 
         void loseLeader() {

@@ -13,12 +13,18 @@ class PingRateLimitTest {
     @Test
     void limitsPingConcurrencyAndRatePerServer() {
         assertThat(rateLimit.tryStart("a", 0)).isTrue();
-        assertThat(rateLimit.tryStart("a", MIN_INTERVAL - 1)).as("ping is in flight").isFalse();
-        assertThat(rateLimit.tryStart("a", 10 * MIN_INTERVAL)).as("ping is still in flight").isFalse();
+        assertThat(rateLimit.tryStart("a", MIN_INTERVAL - 1))
+                .as("ping is in flight")
+                .isFalse();
+        assertThat(rateLimit.tryStart("a", 10 * MIN_INTERVAL))
+                .as("ping is still in flight")
+                .isFalse();
         rateLimit.finished("a");
         assertThat(rateLimit.tryStart("a", 10 * MIN_INTERVAL)).isTrue();
         rateLimit.finished("a");
-        assertThat(rateLimit.tryStart("a", 11 * MIN_INTERVAL - 1)).as("last ping was too recent").isFalse();
+        assertThat(rateLimit.tryStart("a", 11 * MIN_INTERVAL - 1))
+                .as("last ping was too recent")
+                .isFalse();
         assertThat(rateLimit.tryStart("a", 11 * MIN_INTERVAL)).isTrue();
     }
 

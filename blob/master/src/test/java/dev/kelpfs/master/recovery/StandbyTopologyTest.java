@@ -35,7 +35,8 @@ class StandbyTopologyTest implements LiveTopology.Listener {
             StandbyTopology standby = new StandbyTopology(log, SETTINGS, Ticker.system());
             for (int term = 0; term < 30; term++) {
                 for (int change = random.nextInt(20); change > 0; change--) {
-                    for (MasterCommand part : StateCommands.splitRegistryChange(change(random))) log.propose(part).get();
+                    for (MasterCommand part : StateCommands.splitRegistryChange(change(random)))
+                        log.propose(part).get();
                     if (random.nextBoolean()) standby.update();
                 }
                 LiveTopology followed = standby.take(this);
@@ -44,8 +45,12 @@ class StandbyTopologyTest implements LiveTopology.Listener {
                 assertThat(followed.layouts()).containsExactlyInAnyOrderElementsOf(rebuilt.layouts());
                 for (int id = 1; id <= VOLUMES; id++) {
                     VolumeId volume = new VolumeId(id);
-                    assertThat(followed.locate(volume).map(found -> List.copyOf(found.locations())).orElse(List.of()))
-                            .containsExactlyInAnyOrderElementsOf(rebuilt.locate(volume).map(found -> found.locations()).orElse(List.of()));
+                    assertThat(followed.locate(volume)
+                                    .map(found -> List.copyOf(found.locations()))
+                                    .orElse(List.of()))
+                            .containsExactlyInAnyOrderElementsOf(rebuilt.locate(volume)
+                                    .map(found -> found.locations())
+                                    .orElse(List.of()));
                 }
             }
         }
@@ -56,16 +61,33 @@ class StandbyTopologyTest implements LiveTopology.Listener {
         int volume = 1 + random.nextInt(VOLUMES);
         ChangeRegistry.Builder change = ChangeRegistry.newBuilder();
         switch (random.nextInt(5)) {
-            case 0 -> change.addNodes(RegisteredNode.newBuilder().setId(node)
-                    .setAddress("10.0.0." + random.nextInt(1, 3) + node.charAt(1) + ":80")
-                    .setGrpcPort(81).setPublicUrl(node).setDataCenter("dc").setRack("r").setUp(random.nextInt(4) > 0).setKelp(true));
-            case 1 -> change.addRemovedReplicas(ReplicaName.newBuilder().setNodeId(node).setVolumeId(volume));
-            case 2 -> change.addShards(RegisteredShards.newBuilder().setNodeId(node).setVolumeId(100 + volume)
-                    .setShardBits(random.nextInt(4)));
-            default -> change.addReplicas(RegisteredReplica.newBuilder().setNodeId(node).setVolumeId(volume)
-                    .setCollection(volume > 4 ? "pictures" : "").setReplicaPlacement(volume % 2).setReadOnly(random.nextInt(4) == 0)
-                    // A full volume stays closed for a while, so keep the set of full volumes constant.
-                    .setFull(volume == VOLUMES));
+            case 0 ->
+                change.addNodes(RegisteredNode.newBuilder()
+                        .setId(node)
+                        .setAddress("10.0.0." + random.nextInt(1, 3) + node.charAt(1) + ":80")
+                        .setGrpcPort(81)
+                        .setPublicUrl(node)
+                        .setDataCenter("dc")
+                        .setRack("r")
+                        .setUp(random.nextInt(4) > 0)
+                        .setKelp(true));
+            case 1 ->
+                change.addRemovedReplicas(
+                        ReplicaName.newBuilder().setNodeId(node).setVolumeId(volume));
+            case 2 ->
+                change.addShards(RegisteredShards.newBuilder()
+                        .setNodeId(node)
+                        .setVolumeId(100 + volume)
+                        .setShardBits(random.nextInt(4)));
+            default ->
+                change.addReplicas(RegisteredReplica.newBuilder()
+                        .setNodeId(node)
+                        .setVolumeId(volume)
+                        .setCollection(volume > 4 ? "pictures" : "")
+                        .setReplicaPlacement(volume % 2)
+                        .setReadOnly(random.nextInt(4) == 0)
+                        // A full volume stays closed for a while, so keep the set of full volumes constant.
+                        .setFull(volume == VOLUMES));
         }
         return change.build();
     }

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 class FilerStoreTrackerTest {
     private final ManualCommitLog log = new ManualCommitLog();
     private volatile List<ClusterMembers.Filer> connected = List.of(new ClusterMembers.Filer(5, "", "10.0.0.8:8888"));
-    private final FilerStoreTracker tracker = new FilerStoreTracker(log, () -> connected, () -> Instant.ofEpochSecond(1_700_000_000));
+    private final FilerStoreTracker tracker =
+            new FilerStoreTracker(log, () -> connected, () -> Instant.ofEpochSecond(1_700_000_000));
 
     /**
      * The master records departed filers every few seconds, which can race with a request to forget one permanently.
@@ -81,6 +82,7 @@ class FilerStoreTrackerTest {
 
         /** Guarded by {@code this}, as are the following fields. */
         private final MasterState state = new MasterState();
+
         private final Queue<Proposal> proposals = new ArrayDeque<>();
         private long index;
 

@@ -60,9 +60,11 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
     @BeforeEach
     void start() throws Exception {
         log = LocalLog.open(new MemoryDisk(), Path.of("/m"), Ticker.system(), "test");
-        topology = new LiveTopology(new TopologySettings(1 << 30, 0.9, false), () -> System.nanoTime() + clockOffsetNanos.get(), this);
+        topology = new LiveTopology(
+                new TopologySettings(1 << 30, 0.9, false), () -> System.nanoTime() + clockOffsetNanos.get(), this);
         Ticker ticker = new QuickTicker();
-        registryUpdater = new RegistryUpdater(new RejectingLog(), () -> idsAreCommitted, topology, InstantSource.system(), ticker);
+        registryUpdater = new RegistryUpdater(
+                new RejectingLog(), () -> idsAreCommitted, topology, InstantSource.system(), ticker);
         registryUpdater.start();
     }
 
@@ -103,15 +105,29 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
     /** The server has files in a format that it cannot serve. Clients would mistake "not found" for a deletion. */
     @Test
     void unservedVolumesAreKnownWhileTheirServerIsDisconnected() throws Exception {
-        HeartbeatSession stream = new HeartbeatSession(reason -> { }, true);
-        topology.processHeartbeat(stream, Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setId("a")
-                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)).addLocationUuids("a").setHasNoVolumes(true)
-                .addDeletedVolumes(VolumeShortInformationMessage.newBuilder().setId(7)).build());
+        HeartbeatSession stream = new HeartbeatSession(reason -> {}, true);
+        topology.processHeartbeat(
+                stream,
+                Heartbeat.newBuilder()
+                        .setIp("10.0.0.1")
+                        .setPort(8080)
+                        .setId("a")
+                        .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
+                        .addLocationUuids("a")
+                        .setHasNoVolumes(true)
+                        .addDeletedVolumes(
+                                VolumeShortInformationMessage.newBuilder().setId(7))
+                        .build());
         VolumeId volume = new VolumeId(7);
-        assertThat(registryUpdater.holders(volume)).isEqualTo(new VolumeLocator.Holders(List.of(), List.of("a"), List.of()));
-        Await.until("the volume is registered", TIMEOUT, () -> !log.read(state -> state.registry().unservedOn(7)).isEmpty());
+        assertThat(registryUpdater.holders(volume))
+                .isEqualTo(new VolumeLocator.Holders(List.of(), List.of("a"), List.of()));
+        Await.until(
+                "the volume is registered",
+                TIMEOUT,
+                () -> !log.read(state -> state.registry().unservedOn(7)).isEmpty());
         topology.streamEnded(stream);
-        assertThat(registryUpdater.holders(volume)).isEqualTo(new VolumeLocator.Holders(List.of("a"), List.of(), List.of()));
+        assertThat(registryUpdater.holders(volume))
+                .isEqualTo(new VolumeLocator.Holders(List.of("a"), List.of(), List.of()));
         assertThat(registryUpdater.holders(new VolumeId(8))).isEqualTo(VolumeLocator.Holders.NONE);
     }
 
@@ -124,37 +140,57 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
         heartbeat();
         Await.until("the volume is registered", TIMEOUT, this::isRegistered);
         proposalsToReject.set(Integer.MAX_VALUE);
-        HeartbeatSession stream = new HeartbeatSession(reason -> { });
-        Heartbeat withoutVolumes = Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setId("a").addLocationUuids("a")
-                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)).setHasNoVolumes(true).setHasNoEcShards(true).build();
+        HeartbeatSession stream = new HeartbeatSession(reason -> {});
+        Heartbeat withoutVolumes = Heartbeat.newBuilder()
+                .setIp("10.0.0.1")
+                .setPort(8080)
+                .setId("a")
+                .addLocationUuids("a")
+                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
+                .setHasNoVolumes(true)
+                .setHasNoEcShards(true)
+                .build();
         topology.processHeartbeat(stream, withoutVolumes);
         clockOffsetNanos.set(Duration.ofSeconds(1).toNanos());
         topology.processHeartbeat(stream, withoutVolumes);
-        try (ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime rpc = RpcRuntime.start(1, handlers);
+        try (ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
+                RpcRuntime rpc = RpcRuntime.start(1, handlers);
                 RpcChannels channels = new RpcChannels(rpc)) {
             NodeRemoval removal = new NodeRemoval(log, topology, new VolumeServerCalls(channels), registryUpdater);
-            assertThatThrownBy(() -> removal.forgetMissing("10.0.0.1:8080")).hasMessageContaining("retry in ten seconds");
+            assertThatThrownBy(() -> removal.forgetMissing("10.0.0.1:8080"))
+                    .hasMessageContaining("retry in ten seconds");
             proposalsToReject.set(0);
             Await.until("the loss is recorded", TIMEOUT, () -> registryUpdater.isCurrent("a"));
             assertThat(removal.forgetMissing("10.0.0.1:8080")).isEqualTo(1);
-            assertThat(registryUpdater.isCurrent("a")).as("the volume stays forgotten").isTrue();
+            assertThat(registryUpdater.isCurrent("a"))
+                    .as("the volume stays forgotten")
+                    .isTrue();
         }
     }
 
     /** After a brief disconnect, the registry still lists the server as down for a short time. */
     @Test
     void reconnectedServerIsNotTreatedAsMoved() throws Exception {
-        HeartbeatSession stream = new HeartbeatSession(reason -> { });
-        Heartbeat withVolume = Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setId("a").addLocationUuids("directory of a")
-                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)).setHasNoEcShards(true)
-                .addVolumes(VolumeInformationMessage.newBuilder().setId(1).setVersion(3)).build();
+        HeartbeatSession stream = new HeartbeatSession(reason -> {});
+        Heartbeat withVolume = Heartbeat.newBuilder()
+                .setIp("10.0.0.1")
+                .setPort(8080)
+                .setId("a")
+                .addLocationUuids("directory of a")
+                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
+                .setHasNoEcShards(true)
+                .addVolumes(VolumeInformationMessage.newBuilder().setId(1).setVersion(3))
+                .build();
         topology.processHeartbeat(stream, withVolume);
         clockOffsetNanos.set(Duration.ofSeconds(1).toNanos());
         topology.processHeartbeat(stream, withVolume);
         Await.until("the volume is registered", TIMEOUT, this::isRegistered);
         assertThat(topology.directoryHolders()).containsEntry("directory of a", "a");
         log.propose(StateCommands.changeRegistry(ChangeRegistry.newBuilder()
-                .addNodes(log.read(state -> state.registry().node("a").orElseThrow()).toBuilder().setUp(false)).build())).get();
+                        .addNodes(log.read(state -> state.registry().node("a").orElseThrow()).toBuilder()
+                                .setUp(false))
+                        .build()))
+                .get();
         new MovedServers(log, topology, InstantSource.system()).check();
         // Anything that the check proposed is committed before this command.
         log.propose(StateCommands.reserveKeys(1, 0)).get();
@@ -162,9 +198,17 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
     }
 
     private void heartbeat() {
-        topology.processHeartbeat(new HeartbeatSession(reason -> { }), Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setId("a")
-                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)).addLocationUuids("a")
-                .addVolumes(VolumeInformationMessage.newBuilder().setId(1).setVersion(3)).build());
+        topology.processHeartbeat(
+                new HeartbeatSession(reason -> {}),
+                Heartbeat.newBuilder()
+                        .setIp("10.0.0.1")
+                        .setPort(8080)
+                        .setId("a")
+                        .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
+                        .addLocationUuids("a")
+                        .addVolumes(
+                                VolumeInformationMessage.newBuilder().setId(1).setVersion(3))
+                        .build());
     }
 
     private boolean isRegistered() {

@@ -65,12 +65,15 @@ class RepairControlTest {
     }
 
     private String prioritize(VolumeId volume) throws Exception {
-        return control.change(ChangeRepairsRequest.newBuilder().setFirst(volume.bits()).build());
+        return control.change(
+                ChangeRepairsRequest.newBuilder().setFirst(volume.bits()).build());
     }
 
     private String postpone(VolumeId volume) throws Exception {
         return control.change(ChangeRepairsRequest.newBuilder()
-                .setPostpone(PostponeRepair.newBuilder().setVolumeId(volume.bits()).setSeconds(60)).build());
+                .setPostpone(
+                        PostponeRepair.newBuilder().setVolumeId(volume.bits()).setSeconds(60))
+                .build());
     }
 
     private boolean mayBegin(VolumeId volume) {
@@ -104,9 +107,14 @@ class RepairControlTest {
     void reconcilesDivergedReplicasDespitePostponement() throws Exception {
         markBothUnderReplicated();
         postpone(SEVEN);
-        control.replicas.plan("", List.of(PlannedRepair.ofDivergedReplicas(underReplicatedCluster().volumes().getFirst())), List.of());
+        control.replicas.plan(
+                "",
+                List.of(PlannedRepair.ofDivergedReplicas(
+                        underReplicatedCluster().volumes().getFirst())),
+                List.of());
         assertThat(control.mayStartShort(control.replicas, SEVEN)).isTrue();
-        assertThatThrownBy(() -> postpone(SEVEN)).hasMessageContaining("are being reconciled; this finishes quickly and cannot be postponed");
+        assertThatThrownBy(() -> postpone(SEVEN))
+                .hasMessageContaining("are being reconciled; this finishes quickly and cannot be postponed");
     }
 
     /** An administrator may hold the lock for days, and every change of the wait reason is logged. */
@@ -133,15 +141,23 @@ class RepairControlTest {
         });
         locks.lease("shell", "somebody", "", 0, 0);
         ClusterView cluster = underReplicatedCluster();
-        AutoRepair.Cluster state = new AutoRepair.Cluster(
-                () -> false, () -> cluster, () -> cluster, _ -> false, _ -> "", Optional::empty);
+        AutoRepair.Cluster state =
+                new AutoRepair.Cluster(() -> false, () -> cluster, () -> cluster, _ -> false, _ -> "", Optional::empty);
         RpcChannels none = new RpcChannels(server -> {
             throw new AssertionError("contacted " + server + " without holding the lock");
         });
         try (AutoRepair repair = new AutoRepair(
-                new RepairSettings(Duration.ofNanos(1), 0, 1), state, control, () -> true, locks, none, new SplittableRandom(1), ticker)) {
+                new RepairSettings(Duration.ofNanos(1), 0, 1),
+                state,
+                control,
+                () -> true,
+                locks,
+                none,
+                new SplittableRandom(1),
+                ticker)) {
             repair.start();
-            Await.until("the repair has requested the lock several times", Await.MAX_TIMEOUT, () -> reasons.size() > 10);
+            Await.until(
+                    "the repair has requested the lock several times", Await.MAX_TIMEOUT, () -> reasons.size() > 10);
         }
         // The first attempt happens before the reason is known.
         assertThat(List.copyOf(reasons).subList(5, 10)).containsOnly("admin lock is held by somebody");
@@ -150,12 +166,15 @@ class RepairControlTest {
     private static ClusterView underReplicatedCluster() {
         StorageServer one = server(1);
         VolumeReplica copy = new VolumeReplica(one, DiskType.HDD, 1, 1, 0, false, 0, 1, false);
-        return new ClusterView(List.of(one, server(2)), List.of(new ReplicatedVolume(
-                SEVEN, new CollectionName(""), ReplicaPlacement.parse("001"), Ttl.NONE, List.of(copy), "")));
+        return new ClusterView(
+                List.of(one, server(2)),
+                List.of(new ReplicatedVolume(
+                        SEVEN, new CollectionName(""), ReplicaPlacement.parse("001"), Ttl.NONE, List.of(copy), "")));
     }
 
     private static StorageServer server(int number) {
         ServerAddress address = new ServerAddress("10.0.0." + number, 8080, 18080);
-        return new StorageServer(address.http(), address, "dc", "rack", Map.of(DiskType.HDD, new StorageServer.Slots(10, 1)));
+        return new StorageServer(
+                address.http(), address, "dc", "rack", Map.of(DiskType.HDD, new StorageServer.Slots(10, 1)));
     }
 }

@@ -35,12 +35,14 @@ final class RepairSimulation {
     private static final int SLOTS = VOLUMES * 6 / SERVERS;
     /** Number of volumes that the network can copy in one tick. */
     private static final int COPIES_PER_TICK = 4;
+
     private static final int DISK_LOSS_INTERVAL_TICKS = 100;
     private static final int OUTAGE_INTERVAL_TICKS = 20;
     private static final int MAX_OUTAGE_TICKS = 40;
     private static final int RACK_OUTAGE_INTERVAL_TICKS = 2_000;
     /** Ticks allowed for the master to stop waiting for a server and to start executing its repair plan. */
     private static final int PLANNING_TICKS = 3;
+
     private static final List<String> PLACEMENTS = List.of("001", "010", "011", "002");
 
     private final RandomGenerator random;
@@ -54,6 +56,7 @@ final class RepairSimulation {
     private final int[] competing = new int[VOLUMES];
     /** Per server, the tick at which it comes back up. */
     private final int[] downUntil = new int[SERVERS];
+
     private int now;
     private int lostDisks;
     private int copied;
@@ -68,7 +71,8 @@ final class RepairSimulation {
             holders.add(new HashSet<>(Set.of(random.nextInt(SERVERS))));
         }
         // The initial plans create the remaining replicas.
-        while (holders.stream().mapToInt(Set::size).sum() < placements.stream().mapToInt(ReplicaPlacement::replicaCount).sum()) {
+        while (holders.stream().mapToInt(Set::size).sum()
+                < placements.stream().mapToInt(ReplicaPlacement::replicaCount).sum()) {
             RepairPlanner.plan(view(), _ -> true).forEach(this::apply);
         }
         copied = 0;
@@ -101,7 +105,8 @@ final class RepairSimulation {
     }
 
     private void injectFailures() {
-        if (random.nextInt(OUTAGE_INTERVAL_TICKS) == 0) takeDown(random.nextInt(SERVERS), 1 + random.nextInt(MAX_OUTAGE_TICKS));
+        if (random.nextInt(OUTAGE_INTERVAL_TICKS) == 0)
+            takeDown(random.nextInt(SERVERS), 1 + random.nextInt(MAX_OUTAGE_TICKS));
         if (random.nextInt(RACK_OUTAGE_INTERVAL_TICKS) == 0) {
             int rack = random.nextInt(RACKS);
             int ticks = 1 + random.nextInt(MAX_OUTAGE_TICKS);
@@ -122,7 +127,9 @@ final class RepairSimulation {
             if (!copies.remove(server) || !copies.isEmpty()) continue;
             int allowed = PLANNING_TICKS + competing[volume] / COPIES_PER_TICK;
             if (exposed[volume] > allowed) {
-                throw new AssertionError("volume " + (volume + 1) + " was lost at tick " + now + " after " + exposed[volume] + " ticks with a single replica; " + allowed + " ticks were enough to copy all " + competing[volume] + " such volumes");
+                throw new AssertionError("volume " + (volume + 1) + " was lost at tick " + now + " after "
+                        + exposed[volume] + " ticks with a single replica; " + allowed
+                        + " ticks were enough to copy all " + competing[volume] + " such volumes");
             }
             lostVolumes++;
             // A new volume replaces it.
@@ -141,7 +148,9 @@ final class RepairSimulation {
             schedule.reset();
             return;
         }
-        schedule.decide(plan, this::hasOfflineReplica, TICK.toNanos() * now).due().stream().limit(COPIES_PER_TICK).forEach(this::apply);
+        schedule.decide(plan, this::hasOfflineReplica, TICK.toNanos() * now).due().stream()
+                .limit(COPIES_PER_TICK)
+                .forEach(this::apply);
     }
 
     private boolean hasOfflineReplica(VolumeId volume) {
@@ -157,7 +166,7 @@ final class RepairSimulation {
             }
             case VolumeStep.Trim trim -> copies.remove(number(trim.surplus().server()));
             case VolumeStep.Move move -> throw new AssertionError("unexpected move during repair: " + move.describe());
-            case VolumeStep.Stuck _ -> { }
+            case VolumeStep.Stuck _ -> {}
         }
     }
 
@@ -186,18 +195,33 @@ final class RepairSimulation {
         for (int server = 0; server < SERVERS; server++) {
             if (!isUp(server)) continue;
             int number = server;
-            long used = holders.stream().filter(copies -> copies.contains(number)).count();
-            servers.put(server, new StorageServer("s" + server, ServerAddress.of("s" + server, server + 1), "dc", "r" + server % RACKS,
-                    Map.of(DiskType.HDD, new StorageServer.Slots(SLOTS, used))));
+            long used =
+                    holders.stream().filter(copies -> copies.contains(number)).count();
+            servers.put(
+                    server,
+                    new StorageServer(
+                            "s" + server,
+                            ServerAddress.of("s" + server, server + 1),
+                            "dc",
+                            "r" + server % RACKS,
+                            Map.of(DiskType.HDD, new StorageServer.Slots(SLOTS, used))));
         }
         List<ReplicatedVolume> volumes = new ArrayList<>();
         for (int volume = 0; volume < VOLUMES; volume++) {
-            List<VolumeReplica> replicas = holders.get(volume).stream().filter(servers::containsKey).sorted().map(servers::get)
-                    .map(server -> new VolumeReplica(server, DiskType.HDD, 1, 1, 0, false, 0, 1, false)).toList();
+            List<VolumeReplica> replicas = holders.get(volume).stream()
+                    .filter(servers::containsKey)
+                    .sorted()
+                    .map(servers::get)
+                    .map(server -> new VolumeReplica(server, DiskType.HDD, 1, 1, 0, false, 0, 1, false))
+                    .toList();
             if (replicas.isEmpty()) continue;
             volumes.add(new ReplicatedVolume(
                     new VolumeId(volume + 1), CollectionName.DEFAULT, placements.get(volume), Ttl.NONE, replicas, ""));
         }
-        return new ClusterView(servers.values().stream().sorted(Comparator.comparing(StorageServer::id)).toList(), volumes);
+        return new ClusterView(
+                servers.values().stream()
+                        .sorted(Comparator.comparing(StorageServer::id))
+                        .toList(),
+                volumes);
     }
 }

@@ -25,7 +25,9 @@ class RepairSimulationTest {
             lost.add(year.lostVolumes());
             maxMinutes.accumulateAndGet(year.maxExposure().toMinutes(), Math::max);
         });
-        System.out.println(years + " years: " + disks + " disks lost, " + copies + " replicas created, " + lost + " volumes lost before they could be re-replicated; longest wait for a second replica: " + maxMinutes + " minutes");
+        System.out.println(years + " years: " + disks + " disks lost, " + copies + " replicas created, " + lost
+                + " volumes lost before they could be re-replicated; longest wait for a second replica: " + maxMinutes
+                + " minutes");
         assertThat(copies.sum()).as("repairs were exercised").isGreaterThan(years * 100);
     }
 }

@@ -24,20 +24,29 @@ import org.junit.jupiter.api.Test;
 class ShardTaskTest {
     private static final VolumeId ONE = new VolumeId(1);
     private static final long ENCODED_SECONDS = 1_000;
-    private static final EncodingPolicy POLICY =
-            new EncodingPolicy(name -> Optional.of(ShardRatio.DEFAULT).filter(_ -> name.equals("warm")), 90, Duration.ofSeconds(60));
+    private static final EncodingPolicy POLICY = new EncodingPolicy(
+            name -> Optional.of(ShardRatio.DEFAULT).filter(_ -> name.equals("warm")), 90, Duration.ofSeconds(60));
 
     private static ServerAddress address(int number) {
         return new ServerAddress("10.0.0." + number, 8080, 18080);
     }
 
     private static List<EcServer> servers(int count) {
-        return IntStream.range(0, count).mapToObj(i -> new EcServer(address(i), "dc", "r", 0, 100)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> new EcServer(address(i), "dc", "r", 0, 100))
+                .toList();
     }
 
     private static PlainReplica replica(int server, long modifiedSeconds, long bytes) {
-        return new PlainReplica(address(server), VolumeInformationMessage.newBuilder()
-                .setId(1).setCollection("warm").setFileCount(3).setSize(bytes).setModifiedAtSecond(modifiedSeconds).build());
+        return new PlainReplica(
+                address(server),
+                VolumeInformationMessage.newBuilder()
+                        .setId(1)
+                        .setCollection("warm")
+                        .setFileCount(3)
+                        .setSize(bytes)
+                        .setModifiedAtSecond(modifiedSeconds)
+                        .build());
     }
 
     private static VolumeShards ecVolume(int... bits) {
@@ -58,31 +67,45 @@ class ShardTaskTest {
     @Test
     void staleReplicaDoesNotBlockRebuild() {
         VolumeShards volume = ecVolume(0b1111, 0b1111_0000, 0b1111_0000_0000);
-        EcCluster old = new EcCluster(servers(4), Map.of(ONE, List.of(replica(3, ENCODED_SECONDS - 1, 950))), Map.of(ONE, volume));
+        EcCluster old = new EcCluster(
+                servers(4), Map.of(ONE, List.of(replica(3, ENCODED_SECONDS - 1, 950))), Map.of(ONE, volume));
         assertThat(plan(old, 2_000).tasks()).extracting(ShardTask::kind).containsExactly(ShardTask.Kind.REBUILD);
 
-        EcCluster changed = new EcCluster(servers(4), Map.of(ONE, List.of(replica(3, ENCODED_SECONDS + 1, 950))), Map.of(ONE, volume));
+        EcCluster changed = new EcCluster(
+                servers(4), Map.of(ONE, List.of(replica(3, ENCODED_SECONDS + 1, 950))), Map.of(ONE, volume));
         assertThat(plan(changed, 2_000).tasks()).isEmpty();
-        assertThat(plan(changed, 2_000).stuck()).singleElement().asString().contains("12 of 14 shards as well as regular replicas");
+        assertThat(plan(changed, 2_000).stuck())
+                .singleElement()
+                .asString()
+                .contains("12 of 14 shards as well as regular replicas");
     }
 
     @Test
     void volumeWithTooFewShardsNeedsOperator() {
         EcCluster cluster = new EcCluster(servers(4), Map.of(), Map.of(ONE, ecVolume(0b1111, 0b1111_0000)));
         assertThat(plan(cluster, 2_000).tasks()).isEmpty();
-        assertThat(plan(cluster, 2_000).stuck()).singleElement().asString().contains("has only 8 of the 10 shards needed");
+        assertThat(plan(cluster, 2_000).stuck())
+                .singleElement()
+                .asString()
+                .contains("has only 8 of the 10 shards needed");
     }
 
     @Test
     void encodesOnlyFullIdleVolumesWithoutLosingFaultTolerance() {
-        EcCluster cluster = new EcCluster(servers(4), Map.of(ONE, List.of(replica(0, 1_000, 950), replica(1, 1_000, 950))), Map.of());
+        EcCluster cluster = new EcCluster(
+                servers(4), Map.of(ONE, List.of(replica(0, 1_000, 950), replica(1, 1_000, 950))), Map.of());
         assertThat(plan(cluster, 1_059).tasks()).isEmpty();
         assertThat(plan(cluster, 1_060).tasks()).extracting(ShardTask::kind).containsExactly(ShardTask.Kind.ENCODE);
-        assertThat(plan(new EcCluster(servers(4), Map.of(ONE, List.of(replica(0, 1_000, 899))), Map.of()), 1_060).tasks()).isEmpty();
+        assertThat(plan(new EcCluster(servers(4), Map.of(ONE, List.of(replica(0, 1_000, 899))), Map.of()), 1_060)
+                        .tasks())
+                .isEmpty();
 
         EcCluster small = new EcCluster(servers(3), cluster.plain(), Map.of());
         assertThat(plan(small, 1_060).tasks()).isEmpty();
-        assertThat(plan(small, 1_060).stuck()).singleElement().asString()
-                .contains("its replicas tolerate the loss of any 1 server, whereas shards would tolerate the loss of" + " no server");
+        assertThat(plan(small, 1_060).stuck())
+                .singleElement()
+                .asString()
+                .contains("its replicas tolerate the loss of any 1 server, whereas shards would tolerate the loss of"
+                        + " no server");
     }
 }

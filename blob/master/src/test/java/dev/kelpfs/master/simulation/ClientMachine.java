@@ -90,9 +90,11 @@ final class ClientMachine {
 
     private AssignRequest assignRequest() {
         boolean many = greedy || random.nextInt(4) == 0;
-        return AssignRequest.newBuilder().setCount(many ? 1 + random.nextInt(10_000) : 1)
+        return AssignRequest.newBuilder()
+                .setCount(many ? 1 + random.nextInt(10_000) : 1)
                 .setReplication(PLACEMENTS.get(random.nextInt(PLACEMENTS.size())))
-                .setCollection(random.nextInt(5) == 0 ? "pictures" : "").build();
+                .setCollection(random.nextInt(5) == 0 ? "pictures" : "")
+                .build();
     }
 
     private SeaweedBlockingStub master(Machine master, int seconds) {
@@ -141,12 +143,15 @@ final class ClientMachine {
     void store(AssignResponse assignment) {
         FileId first = FileId.parse(assignment.getFid());
         FileId id = new FileId(
-                first.volume(), new dev.kelpfs.core.NeedleKey(first.key().bits() + random.nextLong(assignment.getCount())), first.cookie());
+                first.volume(),
+                new dev.kelpfs.core.NeedleKey(first.key().bits() + random.nextLong(assignment.getCount())),
+                first.cookie());
         long bytes = 1 + random.nextInt(MAX_FILE_SIZE);
         List<VolumeMachine> servers = new ArrayList<>();
         for (String url : Cluster.urls(assignment)) {
             VolumeMachine server = world.cluster().server(url);
-            Optional<Boolean> stored = call(server, store -> store.write(id.volume().bits(), id.key().bits(), bytes));
+            Optional<Boolean> stored = call(
+                    server, store -> store.write(id.volume().bits(), id.key().bits(), bytes));
             if (stored.isEmpty()) {
                 report(url);
                 return;
@@ -163,7 +168,8 @@ final class ClientMachine {
 
     /** Asynchronously reports an unresponsive server to a random master, as the real client does. */
     private void report(String url) {
-        MastersGrpc.newStub(channels.to(anyMaster().address)).withDeadlineAfter(REPORT_SECONDS, TimeUnit.SECONDS)
+        MastersGrpc.newStub(channels.to(anyMaster().address))
+                .withDeadlineAfter(REPORT_SECONDS, TimeUnit.SECONDS)
                 .reportFailedWrite(FailedWrite.newBuilder().setServer(url).build(), new StreamObserver<>() {
                     @Override
                     public void onNext(FailedWriteNoted noted) {}
@@ -178,7 +184,9 @@ final class ClientMachine {
 
     private void lookUp() {
         StoredFiles.File file = world.files().any(random);
-        lookUp(anyMaster(), file.volume()).ifPresent(urls -> urls.forEach(url -> read(file, world.cluster().server(url))));
+        lookUp(anyMaster(), file.volume())
+                .ifPresent(
+                        urls -> urls.forEach(url -> read(file, world.cluster().server(url))));
     }
 
     /** Looks up a volume; returns empty if the master cannot tell. */
@@ -186,10 +194,14 @@ final class ClientMachine {
         Set<VolumeMachine> expected = world.files().required(master, volume);
         try {
             LookupVolumeResponse response = master(master, LOOKUP_SECONDS)
-                    .lookupVolume(LookupVolumeRequest.newBuilder().addVolumeOrFileIds(Integer.toUnsignedString(volume)).build());
+                    .lookupVolume(LookupVolumeRequest.newBuilder()
+                            .addVolumeOrFileIds(Integer.toUnsignedString(volume))
+                            .build());
             LookupVolumeResponse.VolumeIdLocation entry = response.getVolumeIdLocations(0);
             world.files().lookedUp(master, volume, entry, expected);
-            return Optional.of(entry.getLocationsList().stream().map(location -> location.getUrl()).toList());
+            return Optional.of(entry.getLocationsList().stream()
+                    .map(location -> location.getUrl())
+                    .toList());
         } catch (StatusRuntimeException failure) {
             return Optional.empty();
         }

@@ -39,7 +39,9 @@ final class Cluster {
     }
 
     MasterMachine master(Machine machine) {
-        return masters.stream().filter(master -> master.machine == machine).findAny()
+        return masters.stream()
+                .filter(master -> master.machine == machine)
+                .findAny()
                 .orElseThrow(() -> new IllegalArgumentException(machine + " is not a master"));
     }
 
@@ -49,12 +51,16 @@ final class Cluster {
 
     /** Returns the server that listens on {@code host:port}. */
     VolumeMachine server(String url) {
-        return servers.stream().filter(server -> server.machine.address.http().equals(url)).findAny()
+        return servers.stream()
+                .filter(server -> server.machine.address.http().equals(url))
+                .findAny()
                 .orElseThrow(() -> new IllegalArgumentException("no server with address " + url));
     }
 
     VolumeMachine serverNamed(String name) {
-        return servers.stream().filter(server -> server.machine.name.equals(name)).findAny()
+        return servers.stream()
+                .filter(server -> server.machine.name.equals(name))
+                .findAny()
                 .orElseThrow(() -> new IllegalArgumentException("no server named " + name));
     }
 
@@ -93,28 +99,40 @@ final class Cluster {
                 history.reportViolation("only registered volumes are written to", "volume " + volume + " on " + server);
             }
             if (isLongDead(server, master.machine, leaderSinceNanos.get(master.machine.name))) {
-                history.reportViolation("long-dead servers are not written to", server + " died at "
-                        + server.machine.deadSinceNanos / 1_000_000 + " ms, and " + master + " leads term " + term);
+                history.reportViolation(
+                        "long-dead servers are not written to",
+                        server + " died at " + server.machine.deadSinceNanos / 1_000_000 + " ms, and " + master
+                                + " leads term " + term);
             }
         }
     }
 
     /** Returns whether this master's registry lists the volume on the server and the server as up. */
     boolean isRegistered(Machine master, VolumeMachine server, int volume) {
-        return master(master).log().read(state -> state.registry().replica(server.machine.name, volume).isPresent()
-                && state.registry().node(server.machine.name).filter(RegisteredNode::getUp).isPresent());
+        return master(master)
+                .log()
+                .read(state ->
+                        state.registry().replica(server.machine.name, volume).isPresent()
+                                && state.registry()
+                                        .node(server.machine.name)
+                                        .filter(RegisteredNode::getUp)
+                                        .isPresent());
     }
 
     private static boolean isRegistered(Registry registry, int volume, String url) {
-        return registry.holders(volume).stream().anyMatch(id ->
-                registry.node(id).map(RegisteredNode::getAddress).filter(url::equals).isPresent());
+        return registry.holders(volume).stream()
+                .anyMatch(id -> registry.node(id)
+                        .map(RegisteredNode::getAddress)
+                        .filter(url::equals)
+                        .isPresent());
     }
 
     private boolean isLongDead(VolumeMachine server, Machine master, long leaderSince) {
         if (server.machine.isUp()) return false;
         long since = Math.max(leaderSince, server.machine.deadSinceNanos);
         boolean cut = network.isCut(master, server.machine) || network.isCut(server.machine, master);
-        boolean refuses = !cut && !server.machine.poweredOff && master.isUndisturbed(time.nanos(), time.nanos() - since);
+        boolean refuses =
+                !cut && !server.machine.poweredOff && master.isUndisturbed(time.nanos(), time.nanos() - since);
         if (refuses && time.nanos() - since > RESET_NANOS) return true;
         boolean wasPresumed = server.machine.deadSinceNanos < leaderSince;
         long couldNotice = time.nanos() - Math.max(since, master.resumedNanos);

@@ -16,11 +16,17 @@ final class ConsensusDisk {
     record Entry(long term, @Nullable MasterCommand command) {}
 
     long term;
-    @Nullable String votedFor;
+
+    @Nullable
+    String votedFor;
     /** Entries up to this index survive a crash. */
     int synced;
+
     int snapshotIndex;
-    @Nullable MasterSnapshot snapshot;
+
+    @Nullable
+    MasterSnapshot snapshot;
+
     private final List<Entry> entries = new ArrayList<>();
 
     int last() {

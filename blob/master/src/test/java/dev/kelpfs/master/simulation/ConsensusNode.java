@@ -34,7 +34,11 @@ final class ConsensusNode {
         void send(String to, RaftMessage message);
     }
 
-    private enum Role { FOLLOWER, CANDIDATE, LEADER }
+    private enum Role {
+        FOLLOWER,
+        CANDIDATE,
+        LEADER
+    }
 
     private final String self;
     private final List<String> members;
@@ -61,7 +65,12 @@ final class ConsensusNode {
     private final Map<String, Long> lastResponseNanos = new HashMap<>();
 
     ConsensusNode(
-            String self, List<String> members, SimulatedProcess process, ConsensusDisk disk, SplittableRandom random, Transport transport,
+            String self,
+            List<String> members,
+            SimulatedProcess process,
+            ConsensusDisk disk,
+            SplittableRandom random,
+            Transport transport,
             SimulatedLog log) {
         this.self = self;
         this.members = members;
@@ -92,7 +101,8 @@ final class ConsensusNode {
         return role == Role.LEADER && committed >= firstOfTerm;
     }
 
-    @Nullable String leader() {
+    @Nullable
+    String leader() {
         return leader;
     }
 
@@ -138,7 +148,8 @@ final class ConsensusNode {
         if (election != null) election.cancel();
         Duration timeout = MIN_ELECTION_TIMEOUT.plusNanos(random.nextLong(MIN_ELECTION_TIMEOUT.toNanos()));
         // The extra delay applies only while there is a leader.
-        election = process.after(leader == null ? timeout : timeout.plus(delay.at(process.nanos())), () -> startElection(false));
+        election = process.after(
+                leader == null ? timeout : timeout.plus(delay.at(process.nanos())), () -> startElection(false));
     }
 
     private void noteLeader(long term) {
@@ -176,19 +187,22 @@ final class ConsensusNode {
             becomeLeader();
             return;
         }
-        RequestVote request = new RequestVote(preVote ? disk.term + 1 : disk.term, disk.last(), disk.termAt(disk.last()), preVote, forced);
+        RequestVote request = new RequestVote(
+                preVote ? disk.term + 1 : disk.term, disk.last(), disk.termAt(disk.last()), preVote, forced);
         members.stream().filter(member -> !member.equals(self)).forEach(member -> transport.send(member, request));
     }
 
     /** Returns false if this node has heard from a leader recently; the leader's lease depends on this. */
     private boolean mayVote(RequestVote requestVote) {
-        return requestVote.forced() || role != Role.LEADER && process.nanos() - lastHeardNanos >= toleratedNanos(MIN_ELECTION_TIMEOUT);
+        return requestVote.forced()
+                || role != Role.LEADER && process.nanos() - lastHeardNanos >= toleratedNanos(MIN_ELECTION_TIMEOUT);
     }
 
     private void onVoteRequest(String from, RequestVote requestVote) {
         boolean complete = requestVote.lastTerm() > disk.termAt(disk.last())
                 || requestVote.lastTerm() == disk.termAt(disk.last()) && requestVote.lastIndex() >= disk.last();
-        boolean free = requestVote.preVote() ? requestVote.term() > disk.term
+        boolean free = requestVote.preVote()
+                ? requestVote.term() > disk.term
                 : requestVote.term() == disk.term && (disk.votedFor == null || disk.votedFor.equals(from));
         boolean granted = mayVote(requestVote) && complete && free;
         if (granted && !requestVote.preVote()) {
@@ -200,7 +214,8 @@ final class ConsensusNode {
 
     private void onVote(String from, Vote vote) {
         long wanted = preVote ? disk.term + 1 : disk.term;
-        if (role != Role.CANDIDATE || vote.preVote() != preVote || vote.requestedTerm() != wanted || !vote.granted()) return;
+        if (role != Role.CANDIDATE || vote.preVote() != preVote || vote.requestedTerm() != wanted || !vote.granted())
+            return;
         votes.add(from);
         if (votes.size() <= members.size() / 2) return;
         if (preVote) {
@@ -237,7 +252,8 @@ final class ConsensusNode {
         if (role != Role.LEADER || disk.term != term) return;
         long reached = members.stream()
                 .filter(member -> member.equals(self)
-                        || process.nanos() - lastResponseNanos.get(member) < toleratedNanos(MIN_ELECTION_TIMEOUT.plus(MIN_ELECTION_TIMEOUT)))
+                        || process.nanos() - lastResponseNanos.get(member)
+                                < toleratedNanos(MIN_ELECTION_TIMEOUT.plus(MIN_ELECTION_TIMEOUT)))
                 .count();
         if (reached <= members.size() / 2) {
             becomeFollower(disk.term, null);
@@ -251,7 +267,8 @@ final class ConsensusNode {
         for (String member : members) {
             if (member.equals(self)) continue;
             int from = nextIndex.get(member);
-            transport.send(member, new Append(disk.term, from, disk.termAt(from), disk.after(from), committed, lease.now()));
+            transport.send(
+                    member, new Append(disk.term, from, disk.termAt(from), disk.after(from), committed, lease.now()));
         }
     }
 
@@ -284,12 +301,18 @@ final class ConsensusNode {
             return;
         }
         if (role != Role.FOLLOWER || !from.equals(leader)) becomeFollower(append.term(), from);
-        else delay = delay.afterPause(Duration.ofNanos(process.nanos() - lastHeardNanos).minus(HEARTBEAT_INTERVAL), process.nanos());
+        else
+            delay = delay.afterPause(
+                    Duration.ofNanos(process.nanos() - lastHeardNanos).minus(HEARTBEAT_INTERVAL), process.nanos());
         lastHeardNanos = process.nanos();
         resetElectionTimer();
-        boolean fits = append.previousIndex() <= disk.last() && disk.termAt(append.previousIndex()) == append.previousTerm();
+        boolean fits =
+                append.previousIndex() <= disk.last() && disk.termAt(append.previousIndex()) == append.previousTerm();
         if (!fits) {
-            transport.send(from, new AppendResponse(disk.term, false, Math.min(disk.last(), append.previousIndex() - 1), append.sentNanos()));
+            transport.send(
+                    from,
+                    new AppendResponse(
+                            disk.term, false, Math.min(disk.last(), append.previousIndex() - 1), append.sentNanos()));
             return;
         }
         int index = append.previousIndex();
@@ -333,7 +356,9 @@ final class ConsensusNode {
         int best = committed;
         for (int index = disk.last(); index > committed; index--) {
             int candidate = index;
-            long have = members.stream().filter(member -> matchIndex.getOrDefault(member, 0) >= candidate).count();
+            long have = members.stream()
+                    .filter(member -> matchIndex.getOrDefault(member, 0) >= candidate)
+                    .count();
             if (have > members.size() / 2 && disk.termAt(index) == disk.term) {
                 best = index;
                 break;
@@ -347,7 +372,9 @@ final class ConsensusNode {
     /** Transfers leadership to the follower with the longest log. */
     void transferLeadership() {
         if (role != Role.LEADER) return;
-        members.stream().filter(member -> !member.equals(self) && process.nanos() - lastResponseNanos.get(member) < MIN_ELECTION_TIMEOUT.toNanos())
+        members.stream()
+                .filter(member -> !member.equals(self)
+                        && process.nanos() - lastResponseNanos.get(member) < MIN_ELECTION_TIMEOUT.toNanos())
                 .max((a, b) -> Integer.compare(matchIndex.getOrDefault(a, 0), matchIndex.getOrDefault(b, 0)))
                 .ifPresent(member -> transport.send(member, new TakeOver(disk.term)));
     }

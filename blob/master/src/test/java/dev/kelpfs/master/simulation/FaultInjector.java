@@ -145,7 +145,8 @@ final class FaultInjector {
         int kind = random.nextInt(3);
         boolean fromClientsToo = random.nextBoolean();
         List<Machine> others = machines().stream()
-                .filter(other -> other != machine && (fromClientsToo || !clients.contains(other))).toList();
+                .filter(other -> other != machine && (fromClientsToo || !clients.contains(other)))
+                .toList();
         world.history().note(machine + " is partitioned, kind " + kind + (fromClientsToo ? "" : ", not from clients"));
         for (Machine other : others) {
             if (kind != 1) world.network().cut(machine, other);

@@ -38,6 +38,7 @@ final class InvariantChecker {
     private final NavigableMap<Long, Long> keys = new TreeMap<>();
     /** Maps the first key of each range to the term in which it was reserved. */
     private final NavigableMap<Long, Long> reservedIn = new TreeMap<>();
+
     private final Set<AssignResponse> forwarded = Collections.newSetFromMap(new IdentityHashMap<>());
     private @Nullable String violation;
     private @Nullable Throwable cause;
@@ -104,7 +105,8 @@ final class InvariantChecker {
      * @throws InvariantViolationException if an invariant was violated
      */
     void check() {
-        if (violation != null) throw new InvariantViolationException(violation + "\n  " + String.join("\n  ", tail), cause);
+        if (violation != null)
+            throw new InvariantViolationException(violation + "\n  " + String.join("\n  ", tail), cause);
     }
 
     /** Returns a hash of all events, for comparing runs. */
@@ -119,7 +121,8 @@ final class InvariantChecker {
     void elected(Machine master, long term) {
         note(master + " is elected for term " + term);
         Machine other = leaders.putIfAbsent(term, master);
-        if (other != null && other != master) reportViolation("a term has one leader", "term " + term + " has " + other + " and " + master);
+        if (other != null && other != master)
+            reportViolation("a term has one leader", "term " + term + " has " + other + " and " + master);
     }
 
     void leadershipChanged(Machine master, Leadership now) {
@@ -130,10 +133,12 @@ final class InvariantChecker {
     /** Called when a master has applied a log entry. */
     void applied(int index, Entry entry, ApplyResult applied) {
         if (index <= appliedEntries.size()) {
-            if (appliedEntries.get(index - 1) != entry) reportViolation("all masters apply the same entries", "entry " + index + " differs: " + entry);
+            if (appliedEntries.get(index - 1) != entry)
+                reportViolation("all masters apply the same entries", "entry " + index + " differs: " + entry);
         } else if (index == appliedEntries.size() + 1) {
             appliedEntries.add(entry);
-            if (applied instanceof ApplyResult.KeysReserved(long first, long count)) reserved(entry.term(), first, count);
+            if (applied instanceof ApplyResult.KeysReserved(long first, long count))
+                reserved(entry.term(), first, count);
             MasterCommand command = entry.command();
             if (command != null) files().registered(command.getChangeRegistry());
         } else {
@@ -158,27 +163,40 @@ final class InvariantChecker {
         long first = id.key().bits();
         long last = first + response.getCount() - 1;
         issued++;
-        note(by + " assigns " + response.getFid() + " and " + (response.getCount() - 1) + " more on " + cluster().names(response));
+        note(by + " assigns " + response.getFid() + " and " + (response.getCount() - 1) + " more on "
+                + cluster().names(response));
         Map.Entry<Long, Long> before = keys.floorEntry(last);
         if (before != null && before.getValue() >= first) {
-            reportViolation("keys are allocated only once", by + " allocated " + first + " to " + last + " after " + before);
+            reportViolation(
+                    "keys are allocated only once", by + " allocated " + first + " to " + last + " after " + before);
         }
         keys.put(first, last);
         int volume = id.volume().bits();
-        cluster().holdersOf(volume).stream().filter(server -> server.store.holdsAny(volume, first, last)).findAny().ifPresent(server ->
-                reportViolation("keys already in a volume are not allocated", by + " allocated " + first + " in volume " + volume + " on " + server));
+        cluster().holdersOf(volume).stream()
+                .filter(server -> server.store.holdsAny(volume, first, last))
+                .findAny()
+                .ifPresent(server -> reportViolation(
+                        "keys already in a volume are not allocated",
+                        by + " allocated " + first + " in volume " + volume + " on " + server));
         MasterMachine master = cluster().master(by);
         if (!(master.log().leadership() instanceof Leadership.Leading(long term))) {
-            reportViolation("only the leader allocates keys", by + " is " + master.log().leadership());
+            reportViolation(
+                    "only the leader allocates keys", by + " is " + master.log().leadership());
             return;
         }
-        if (!master.log().holdsLease()) reportViolation("keys are allocated only under the lease", by + " lost its lease for term " + term);
+        if (!master.log().holdsLease())
+            reportViolation("keys are allocated only under the lease", by + " lost its lease for term " + term);
         Map.Entry<Long, Long> range = reservedIn.floorEntry(first);
         if (range == null || range.getValue() != term) {
-            reportViolation("keys come from a range reserved in the current term", by + " allocated " + first + " in term " + term + " from range " + range);
+            reportViolation(
+                    "keys come from a range reserved in the current term",
+                    by + " allocated " + first + " in term " + term + " from range " + range);
         }
         if (leaders.get(term) != by) reportViolation("only an elected master allocates keys", by + " in term " + term);
-        if (term < issuedTerm) reportViolation("no master allocates keys after a later leader has done so", by + " in term " + term + " after " + issuedTerm);
+        if (term < issuedTerm)
+            reportViolation(
+                    "no master allocates keys after a later leader has done so",
+                    by + " in term " + term + " after " + issuedTerm);
         issuedTerm = Math.max(issuedTerm, term);
         files().issued(by, volume, first);
         cluster().checkAssignment(master, term, volume, response);

@@ -12,11 +12,13 @@ final class Machine {
     final ServerAddress address;
     /** Rate of the monotonic clock. */
     final double rate;
+
     final long bootNanos;
     /** Offset of the wall clock. */
     Duration wallOffset = Duration.ZERO;
     /** The currently running process. */
-    @Nullable SimulatedProcess process;
+    @Nullable
+    SimulatedProcess process;
     /** True while powered off: connection attempts are not even refused. */
     boolean poweredOff;
     /** Time at which the process exited; valid only while no process is running. */

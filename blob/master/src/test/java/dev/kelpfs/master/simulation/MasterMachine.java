@@ -41,9 +41,11 @@ final class MasterMachine {
         machine.boot(process);
         machine.recordFault(world.time().nanos());
         Seed processSeed = seed.derive(incarnations++);
-        Map<String, Machine> byName = masters.stream().collect(Collectors.toMap(each -> each.machine.name, each -> each.machine));
+        Map<String, Machine> byName =
+                masters.stream().collect(Collectors.toMap(each -> each.machine.name, each -> each.machine));
         Function<String, ServerAddress> addresses = name -> byName.get(name).address;
-        SimulatedLog opened = new SimulatedLog(process, disk, world.history(), processSeed.derive(0).random(), addresses);
+        SimulatedLog opened = new SimulatedLog(
+                process, disk, world.history(), processSeed.derive(0).random(), addresses);
         List<String> members = masters.stream().map(each -> each.machine.name).toList();
         ConsensusNode raft = new ConsensusNode(
                 machine.name, members, process, disk, processSeed.derive(1).random(), this::post, opened);
@@ -57,8 +59,16 @@ final class MasterMachine {
         raft.start();
         ExecutorService threads = new SimulatedExecutor();
         MasterParts created = new MasterParts(new MasterParts.World(
-                opened, machine.address, all.stream().map(each -> each.machine.address).toList(), "the cluster", process, process,
-                processSeed.derive(2).random(), SimulatedChannel.of(process, world.network(), world.history()), threads, raft::transferLeadership));
+                opened,
+                machine.address,
+                all.stream().map(each -> each.machine.address).toList(),
+                "the cluster",
+                process,
+                process,
+                processSeed.derive(2).random(),
+                SimulatedChannel.of(process, world.network(), world.history()),
+                threads,
+                raft::transferLeadership));
         created.services().forEach(process::serve);
         parts = created;
         try {
@@ -69,7 +79,10 @@ final class MasterMachine {
     }
 
     private void post(String to, RaftMessage message) {
-        MasterMachine other = all.stream().filter(each -> each.machine.name.equals(to)).findAny().orElseThrow();
+        MasterMachine other = all.stream()
+                .filter(each -> each.machine.name.equals(to))
+                .findAny()
+                .orElseThrow();
         world.network().post(machine, other.machine, () -> other.receive(machine.name, message));
     }
 
@@ -114,7 +127,8 @@ final class MasterMachine {
             SimulatedProcess process = other.machine.process;
             ConsensusNode survivor = other.node;
             if (other == this || process == null || survivor == null) continue;
-            boolean hears = !world.network().isCut(machine, other.machine) && !world.network().isCut(other.machine, machine);
+            boolean hears = !world.network().isCut(machine, other.machine)
+                    && !world.network().isCut(other.machine, machine);
             long delay = 2_000_000 + turn * 100_000_000;
             if (hears) world.time().after(delay, () -> process.start(() -> survivor.onLeaderExit(machine.name, term)));
             turn++;

@@ -27,13 +27,16 @@ class MastersSimulationTest {
             assignments.add(outcome.assignments());
             steps.add(outcome.steps());
         });
-        System.out.println(rounds + " clusters made " + assignments + " assignments and stored " + files + " files in " + steps + " steps");
+        System.out.println(rounds + " clusters made " + assignments + " assignments and stored " + files + " files in "
+                + steps + " steps");
         assertThat(files.sum()).as("progress was made despite faults").isGreaterThan(rounds * 10);
     }
 
     @Test
     void sameSeedProducesSameRun() {
-        SeededRounds.runSequentially("MastersSimulationTest.same", REPEATED_SEEDS, seed ->
-                assertThat(Simulation.run(seed)).isEqualTo(Simulation.run(new Seed(seed.value()))));
+        SeededRounds.runSequentially(
+                "MastersSimulationTest.same",
+                REPEATED_SEEDS,
+                seed -> assertThat(Simulation.run(seed)).isEqualTo(Simulation.run(new Seed(seed.value()))));
     }
 }

@@ -87,7 +87,8 @@ final class Network {
 
     private static long delay(SplittableRandom random) {
         double kind = random.nextDouble();
-        int max = kind < RETRANSMIT_PROBABILITY ? RETRANSMIT_NANOS : kind < SLOW_PROBABILITY ? SLOW_NANOS : DEFAULT_NANOS;
+        int max =
+                kind < RETRANSMIT_PROBABILITY ? RETRANSMIT_NANOS : kind < SLOW_PROBABILITY ? SLOW_NANOS : DEFAULT_NANOS;
         return MIN_NANOS + random.nextInt(max);
     }
 
@@ -138,7 +139,9 @@ final class Network {
 
     /** Drops the undelivered messages of a machine that has lost power. */
     void powerLost(Machine machine) {
-        links.values().stream().filter(link -> link.from == machine).forEach(link -> link.waiting.removeIf(one -> !one.isReset));
+        links.values().stream()
+                .filter(link -> link.from == machine)
+                .forEach(link -> link.waiting.removeIf(one -> !one.isReset));
     }
 
     private void mark(Machine from, Machine to) {

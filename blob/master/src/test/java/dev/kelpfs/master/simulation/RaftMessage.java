@@ -12,7 +12,8 @@ sealed interface RaftMessage {
      * @param preVote true for a pre-vote, which changes no state
      * @param forced whether the leader has transferred leadership or its process has exited
      */
-    record RequestVote(long term, int lastIndex, long lastTerm, boolean preVote, boolean forced) implements RaftMessage {}
+    record RequestVote(long term, int lastIndex, long lastTerm, boolean preVote, boolean forced)
+            implements RaftMessage {}
 
     record Vote(long term, long requestedTerm, boolean preVote, boolean granted) implements RaftMessage {}
 
@@ -21,7 +22,13 @@ sealed interface RaftMessage {
      *
      * @param sentNanos send time on the leader's clock; echoed in the response
      */
-    record Append(long term, int previousIndex, long previousTerm, List<ConsensusDisk.Entry> entries, int committed, long sentNanos)
+    record Append(
+            long term,
+            int previousIndex,
+            long previousTerm,
+            List<ConsensusDisk.Entry> entries,
+            int committed,
+            long sentNanos)
             implements RaftMessage {}
 
     /**

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 final class Recovery {
     /** SeaweedFS servers need up to 11 s, and several intermediate waits add up. */
     static final Duration TIMEOUT = Duration.ofSeconds(40);
+
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
     private static final List<String> PLACEMENTS = List.of("000", "010");
 
@@ -39,8 +40,11 @@ final class Recovery {
                     for (int volume : world.files().volumes()) awaitVolume(master, volume);
                     for (VolumeMachine server : world.cluster().servers) awaitRegistry(master, server);
                 }
-                world.files().all().forEach(file -> file.servers().forEach(server ->
-                        world.files().read(file, server, server.store.holds(file.volume(), file.key()))));
+                world.files()
+                        .all()
+                        .forEach(file -> file.servers()
+                                .forEach(server -> world.files()
+                                        .read(file, server, server.store.holds(file.volume(), file.key()))));
                 done = true;
             } catch (InterruptedException never) {
                 Thread.currentThread().interrupt();
@@ -58,7 +62,9 @@ final class Recovery {
     }
 
     private Optional<AssignResponse> assign(MasterMachine master, String placement) {
-        return client.assign(master.machine, AssignRequest.newBuilder().setCount(1).setReplication(placement).build());
+        return client.assign(
+                master.machine,
+                AssignRequest.newBuilder().setCount(1).setReplication(placement).build());
     }
 
     /** Waits until the master returns all servers that hold the volume. */
@@ -74,19 +80,29 @@ final class Recovery {
     /** Waits until the master's registry reflects the server's actual state. */
     private void awaitRegistry(MasterMachine master, VolumeMachine server) throws InterruptedException {
         while (true) {
-            boolean isUp = master.log().read(state ->
-                    state.registry().node(server.machine.name).filter(RegisteredNode::getUp).isPresent());
-            Set<Integer> registered = master.log().read(state -> state.registry().replicas(server.machine.name).stream()
-                    .map(RegisteredReplica::getVolumeId).collect(Collectors.toSet()));
-            Set<Integer> held = server.store.list().stream().map(VolumeInformationMessage::getId).collect(Collectors.toSet());
+            boolean isUp = master.log()
+                    .read(state -> state.registry()
+                            .node(server.machine.name)
+                            .filter(RegisteredNode::getUp)
+                            .isPresent());
+            Set<Integer> registered = master.log()
+                    .read(state -> state.registry().replicas(server.machine.name).stream()
+                            .map(RegisteredReplica::getVolumeId)
+                            .collect(Collectors.toSet()));
+            Set<Integer> held = server.store.list().stream()
+                    .map(VolumeInformationMessage::getId)
+                    .collect(Collectors.toSet());
             if (isUp && registered.equals(held)) return;
-            missing = "the registry of " + master + " lists " + server + " as " + (isUp ? "up" : "down") + " with " + registered + " instead of " + held;
+            missing = "the registry of " + master + " lists " + server + " as " + (isUp ? "up" : "down") + " with "
+                    + registered + " instead of " + held;
             client.process().sleep(RETRY_INTERVAL);
         }
     }
 
     private Set<String> holders(int volume) {
-        return world.cluster().holdersOf(volume).stream().map(server -> server.machine.address.http()).collect(Collectors.toSet());
+        return world.cluster().holdersOf(volume).stream()
+                .map(server -> server.machine.address.http())
+                .collect(Collectors.toSet());
     }
 
     boolean isDone() {

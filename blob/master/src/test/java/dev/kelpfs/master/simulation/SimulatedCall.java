@@ -40,7 +40,11 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     private @Nullable ServerSide server;
 
     SimulatedCall(
-            SimulatedProcess client, Machine target, Network network, InvariantChecker history, MethodDescriptor<Q, A> method,
+            SimulatedProcess client,
+            Machine target,
+            Network network,
+            InvariantChecker history,
+            MethodDescriptor<Q, A> method,
             CallOptions options) {
         this.client = client;
         this.target = target;
@@ -123,7 +127,8 @@ final class SimulatedCall<Q, A> extends ClientCall<Q, A> {
     private void arrive(Metadata headers) {
         SimulatedProcess process = target.process;
         if (process == null) {
-            Status refused = Status.UNAVAILABLE.withDescription("io exception")
+            Status refused = Status.UNAVAILABLE
+                    .withDescription("io exception")
                     .withCause(new ConnectException("Connection refused: " + target));
             inbound.send(() -> ended(refused));
             return;

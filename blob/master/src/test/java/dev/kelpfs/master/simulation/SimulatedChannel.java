@@ -25,7 +25,8 @@ final class SimulatedChannel extends ManagedChannel {
 
     /** Creates the channels for a process. */
     static RpcChannels of(SimulatedProcess client, Network network, InvariantChecker history) {
-        return new RpcChannels((ServerAddress server) -> new SimulatedChannel(client, network.at(server.grpc()), network, history));
+        return new RpcChannels(
+                (ServerAddress server) -> new SimulatedChannel(client, network.at(server.grpc()), network, history));
     }
 
     @Override

@@ -44,7 +44,11 @@ final class SimulatedHeartbeat {
     private int attempts;
     private @Nullable Stream current;
 
-    SimulatedHeartbeat(VolumeMachine server, SimulatedProcess process, List<Machine> masters, Simulation.World world,
+    SimulatedHeartbeat(
+            VolumeMachine server,
+            SimulatedProcess process,
+            List<Machine> masters,
+            Simulation.World world,
             SplittableRandom random) {
         this.server = server;
         this.process = process;
@@ -61,22 +65,23 @@ final class SimulatedHeartbeat {
     }
 
     private void watch(Machine master) {
-        MastersGrpc.newStub(channels.to(master.address)).watchLeader(WatchLeaderRequest.getDefaultInstance(), new StreamObserver<>() {
-            @Override
-            public void onNext(LeaderView view) {
-                onLeaderView(view);
-            }
+        MastersGrpc.newStub(channels.to(master.address))
+                .watchLeader(WatchLeaderRequest.getDefaultInstance(), new StreamObserver<>() {
+                    @Override
+                    public void onNext(LeaderView view) {
+                        onLeaderView(view);
+                    }
 
-            @Override
-            public void onError(Throwable ended) {
-                process.after(RECONNECT_DELAY, () -> watch(master));
-            }
+                    @Override
+                    public void onError(Throwable ended) {
+                        process.after(RECONNECT_DELAY, () -> watch(master));
+                    }
 
-            @Override
-            public void onCompleted() {
-                process.after(RECONNECT_DELAY, () -> watch(master));
-            }
-        });
+                    @Override
+                    public void onCompleted() {
+                        process.after(RECONNECT_DELAY, () -> watch(master));
+                    }
+                });
     }
 
     private void onLeaderView(LeaderView view) {
@@ -108,7 +113,8 @@ final class SimulatedHeartbeat {
             boolean full = random.nextInt(3) == 0;
             if (full) fullList(beat);
             else server.store.list().forEach(beat::addChangedVolumes);
-            return beat.setMaxFileKey(server.store.largestKey()).addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(SLOTS));
+            return beat.setMaxFileKey(server.store.largestKey())
+                    .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(SLOTS));
         });
         process.after(PULSE_INTERVAL, this::pulse);
     }
@@ -121,7 +127,8 @@ final class SimulatedHeartbeat {
 
     void deregister() {
         Stream open = current;
-        if (open != null) open.sendRaw(Heartbeat.newBuilder().setHasNoVolumes(true).build());
+        if (open != null)
+            open.sendRaw(Heartbeat.newBuilder().setHasNoVolumes(true).build());
     }
 
     private void fullList(Heartbeat.Builder beat) {
@@ -133,8 +140,14 @@ final class SimulatedHeartbeat {
         long digest = 0;
         for (VolumeInformationMessage info : server.store.list()) digest ^= ReportHash.of(info);
         ServerAddress address = server.machine.address;
-        return Heartbeat.newBuilder().setIp(address.host()).setPort(address.httpPort()).setGrpcPort(address.grpcPort())
-                .setId(server.machine.name).setDataCenter("dc").setRack(server.rack).setVolumeDigest(digest);
+        return Heartbeat.newBuilder()
+                .setIp(address.host())
+                .setPort(address.httpPort())
+                .setGrpcPort(address.grpcPort())
+                .setId(server.machine.name)
+                .setDataCenter("dc")
+                .setRack(server.rack)
+                .setVolumeDigest(digest);
     }
 
     private Heartbeat full() {

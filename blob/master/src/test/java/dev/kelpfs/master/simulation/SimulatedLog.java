@@ -52,7 +52,10 @@ final class SimulatedLog implements StateLog {
     private @Nullable ConsensusNode node;
 
     SimulatedLog(
-            SimulatedProcess process, ConsensusDisk disk, InvariantChecker history, SplittableRandom random,
+            SimulatedProcess process,
+            ConsensusDisk disk,
+            InvariantChecker history,
+            SplittableRandom random,
             Function<String, ServerAddress> addresses) {
         this.process = process;
         this.disk = disk;
@@ -102,7 +105,8 @@ final class SimulatedLog implements StateLog {
     }
 
     private void fail(CompletableFuture<ApplyResult> result) {
-        process.start(() -> result.completeExceptionally(new NotCommittedException("leadership of " + process.machine.name + " is uncertain")));
+        process.start(() -> result.completeExceptionally(
+                new NotCommittedException("leadership of " + process.machine.name + " is uncertain")));
     }
 
     @Override
@@ -190,6 +194,7 @@ final class SimulatedLog implements StateLog {
         if (node().isLeader()) {
             return node().isReady() ? new Leadership.Leading(term) : new Leadership.Following(term, Optional.empty());
         }
-        return new Leadership.Following(term, Optional.ofNullable(node().leader()).map(addresses));
+        return new Leadership.Following(
+                term, Optional.ofNullable(node().leader()).map(addresses));
     }
 }

@@ -55,7 +55,10 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
             method.setAccessible(true);
             return MethodHandles.lookup().unreflect(method);
         } catch (ReflectiveOperationException | RuntimeException other) {
-            throw new IllegalStateException("the simulation needs a custom virtual thread scheduler, which this JDK does not allow;" + " run it on JDK 25 with --add-opens java.base/java.lang=ALL-UNNAMED", other);
+            throw new IllegalStateException(
+                    "the simulation needs a custom virtual thread scheduler, which this JDK does not allow;"
+                            + " run it on JDK 25 with --add-opens java.base/java.lang=ALL-UNNAMED",
+                    other);
         }
     }
 
@@ -144,10 +147,12 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
 
     /** Registers a gRPC service. */
     void serve(ServerServiceDefinition service) {
-        service.getMethods().forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
+        service.getMethods()
+                .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
     }
 
-    @Nullable ServerMethodDefinition<?, ?> method(String fullName) {
+    @Nullable
+    ServerMethodDefinition<?, ?> method(String fullName) {
         return methods.get(fullName);
     }
 
@@ -165,7 +170,8 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
     public void sleep(Duration length) throws InterruptedException {
         Thread sleeper = Thread.currentThread();
         long end = nanos() + length.toNanos();
-        VirtualTime.Timer timer = time.after((long) (length.toNanos() / machine.rate) + 1, () -> LockSupport.unpark(sleeper));
+        VirtualTime.Timer timer =
+                time.after((long) (length.toNanos() / machine.rate) + 1, () -> LockSupport.unpark(sleeper));
         try {
             while (end - nanos() > 0) {
                 if (Thread.interrupted()) throw new InterruptedException();

@@ -19,6 +19,7 @@ final class Simulation {
     private static final double DRIFT = 0.01;
     /** Volume id offset for a foreign server; larger than the number of volumes being created. */
     private static final int FOREIGN_VOLUME_OFFSET = 100;
+
     private static final long FOREIGN_KEY_STEP = 100_000_000L;
 
     /** State shared by all parts of a simulation. */
@@ -51,18 +52,23 @@ final class Simulation {
         history.watch(cluster, files);
         this.world = new World(time, network, history, cluster, files);
         int count = random.nextInt(6) == 0 ? 5 : 3;
-        for (int i = 1; i <= count; i++) masters.add(new MasterMachine(machine("m" + i, 9333), world, seed.derive(100 + i)));
+        for (int i = 1; i <= count; i++)
+            masters.add(new MasterMachine(machine("m" + i, 9333), world, seed.derive(100 + i)));
         List<Machine> addresses = masters.stream().map(master -> master.machine).toList();
         int servers = 3 + random.nextInt(2);
         for (int i = 1; i <= servers; i++) {
             boolean isKelp = random.nextInt(5) > 0;
             String rack = i % 2 == 0 ? "r1" : "r2";
-            cluster.servers.add(new VolumeMachine(machine("v" + i, 8080), rack, isKelp, addresses, world, seed.derive(300 + i)));
+            cluster.servers.add(
+                    new VolumeMachine(machine("v" + i, 8080), rack, isKelp, addresses, world, seed.derive(300 + i)));
         }
         if (random.nextInt(3) == 0) {
-            time.after(WARM_UP.toNanos() + random.nextInt(FAULT_PHASE_MILLIS) * 1_000_000L, () -> joinWithVolumes(addresses));
+            time.after(
+                    WARM_UP.toNanos() + random.nextInt(FAULT_PHASE_MILLIS) * 1_000_000L,
+                    () -> joinWithVolumes(addresses));
         }
-        for (int i = 1; i <= 3; i++) clients.add(new ClientMachine(machine("c" + i, 1000), i == 3, world, seed.derive(200 + i)));
+        for (int i = 1; i <= 3; i++)
+            clients.add(new ClientMachine(machine("c" + i, 1000), i == 3, world, seed.derive(200 + i)));
     }
 
     private Machine machine(String name, int port) {
@@ -76,10 +82,16 @@ final class Simulation {
      */
     private void joinWithVolumes(List<Machine> masters) {
         VolumeMachine server = new VolumeMachine(machine("v9", 8080), "r1", true, masters, world, seed.derive(309));
-        long highest = world.cluster().masters.stream().mapToLong(MasterMachine::highestVolumeId).max().orElse(0);
+        long highest = world.cluster().masters.stream()
+                .mapToLong(MasterMachine::highestVolumeId)
+                .max()
+                .orElse(0);
         int first = (int) highest + FOREIGN_VOLUME_OFFSET;
         for (int volume = first; volume < first + 3; volume++) {
-            server.store.create(VolumeInformationMessage.newBuilder().setId(volume).setVersion(3).build());
+            server.store.create(VolumeInformationMessage.newBuilder()
+                    .setId(volume)
+                    .setVersion(3)
+                    .build());
             for (int i = 1; i <= 20; i++) server.store.write(volume, i * FOREIGN_KEY_STEP, 1 << 20);
         }
         world.files().imported(server, first, first + 2);
@@ -110,17 +122,25 @@ final class Simulation {
         masters.forEach(master -> time.after(random.nextInt(1_000_000_000), () -> master.start(masters)));
         world.cluster().servers.forEach(server -> time.after(random.nextInt(1_000_000_000), server::start));
         clients.forEach(ClientMachine::start);
-        FaultInjector faults = new FaultInjector(world, clients.stream().map(client -> client.machine).toList(), seed.derive(2));
+        FaultInjector faults = new FaultInjector(
+                world, clients.stream().map(client -> client.machine).toList(), seed.derive(2));
         time.after(WARM_UP.toNanos(), faults::begin);
-        long faultsEndNanos = WARM_UP.toNanos() + (FAULT_PHASE_MILLIS + random.nextInt(FAULT_PHASE_JITTER_MILLIS)) * 1_000_000L;
+        long faultsEndNanos =
+                WARM_UP.toNanos() + (FAULT_PHASE_MILLIS + random.nextInt(FAULT_PHASE_JITTER_MILLIS)) * 1_000_000L;
         time.runUntil(faultsEndNanos, history::isIntact);
         history.check();
         faults.end();
         Recovery recovery = new Recovery(world, clients.getFirst());
         recovery.begin();
         time.runUntil(faultsEndNanos + Recovery.TIMEOUT.toNanos(), () -> history.isIntact() && !recovery.isDone());
-        if (!recovery.isDone()) history.reportViolation("the cluster recovers soon after the last fault", recovery.missing());
+        if (!recovery.isDone())
+            history.reportViolation("the cluster recovers soon after the last fault", recovery.missing());
         history.check();
-        return new Outcome(history.fingerprint(), time.schedule(), time.steps(), world.files().count(), history.issued());
+        return new Outcome(
+                history.fingerprint(),
+                time.schedule(),
+                time.steps(),
+                world.files().count(),
+                history.issued());
     }
 }

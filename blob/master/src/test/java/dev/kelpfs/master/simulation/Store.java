@@ -59,8 +59,10 @@ final class Store {
         Volume known = volumes.get(volume);
         if (known == null || !known.keys.add(key)) return false;
         largestKey = Math.max(largestKey, key);
-        known.info = known.info.toBuilder().setSize(Math.min(known.info.getSize() + bytes, 2 * MAX_SIZE))
-                .setFileCount(known.keys.size()).build();
+        known.info = known.info.toBuilder()
+                .setSize(Math.min(known.info.getSize() + bytes, 2 * MAX_SIZE))
+                .setFileCount(known.keys.size())
+                .build();
         return true;
     }
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class StoredFiles {
     /** Maximum time between reserving a volume id and creating the volume. */
     private static final long GROWTH_NANOS = TimeUnit.SECONDS.toNanos(12);
+
     private static final long NEW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
@@ -44,6 +45,7 @@ final class StoredFiles {
     private @Nullable Imported imported;
     /** Time at which a leader first knew about the imported volumes; 0 if none has yet. */
     private long importedSinceNanos;
+
     private long highestReserved;
     /** Maps each volume with acknowledged files to the time of its first one. */
     private final Map<Integer, Long> written = new HashMap<>();
@@ -57,18 +59,24 @@ final class StoredFiles {
     /** Called when a volume is created on a server. */
     void allocated(VolumeMachine server, AllocateVolumeRequest request) {
         int volume = request.getVolumeId();
-        history.note(server + " creates volume " + volume + " " + request.getReplication() + " " + request.getCollection());
+        history.note(
+                server + " creates volume " + volume + " " + request.getReplication() + " " + request.getCollection());
         Created known = created.computeIfAbsent(volume, id -> new Created(request, new HashSet<>()));
         Imported foreign = imported;
         if (foreign != null) {
             boolean late = importedSinceNanos > 0 && time.nanos() - importedSinceNanos > GROWTH_NANOS;
-            boolean clashes = late ? volume <= foreign.lastVolume : volume >= foreign.firstVolume && volume <= foreign.lastVolume;
-            if (clashes) history.reportViolation("new volume ids are above imported ones", server + " was told to create " + volume);
+            boolean clashes =
+                    late ? volume <= foreign.lastVolume : volume >= foreign.firstVolume && volume <= foreign.lastVolume;
+            if (clashes)
+                history.reportViolation(
+                        "new volume ids are above imported ones", server + " was told to create " + volume);
         }
         int copies = ReplicaPlacement.parse(request.getReplication()).replicaCount();
         boolean same = known.request.equals(request) && known.servers.add(server) && known.servers.size() <= copies;
         if (!same || server.store.has(volume)) {
-            history.reportViolation("volume ids are unique", server + " was told to create volume " + volume + ", which exists on " + known.servers);
+            history.reportViolation(
+                    "volume ids are unique",
+                    server + " was told to create volume " + volume + ", which exists on " + known.servers);
         }
     }
 
@@ -81,15 +89,19 @@ final class StoredFiles {
     void registered(ChangeRegistry change) {
         Imported foreign = imported;
         boolean isNew = foreign != null
-                && change.getReplicasList().stream().anyMatch(replica -> replica.getNodeId().equals(foreign.server.machine.name));
+                && change.getReplicasList().stream()
+                        .anyMatch(replica -> replica.getNodeId().equals(foreign.server.machine.name));
         if (isNew && highestReserved < foreign.largestKey) {
-            history.reportViolation("imported volumes are registered only after keys above theirs are reserved",
-                    "keys are reserved up to " + highestReserved + ", but " + foreign.server + " imported " + foreign.largestKey);
+            history.reportViolation(
+                    "imported volumes are registered only after keys above theirs are reserved",
+                    "keys are reserved up to " + highestReserved + ", but " + foreign.server + " imported "
+                            + foreign.largestKey);
         }
         for (ReplicaName replica : change.getRemovedReplicasList()) {
             VolumeMachine server = cluster.serverNamed(replica.getNodeId());
             if (server.store.has(replica.getVolumeId())) {
-                history.reportViolation("a volume is unregistered only after its server has dropped it",
+                history.reportViolation(
+                        "a volume is unregistered only after its server has dropped it",
                         "volume " + replica.getVolumeId() + " on " + server);
             }
         }
@@ -97,7 +109,8 @@ final class StoredFiles {
 
     /** Called when a server with existing volumes joins. */
     void imported(VolumeMachine server, int firstVolume, int lastVolume) {
-        history.note(server + " imports volumes " + firstVolume + " to " + lastVolume + " with keys up to " + server.store.largestKey());
+        history.note(server + " imports volumes " + firstVolume + " to " + lastVolume + " with keys up to "
+                + server.store.largestKey());
         imported = new Imported(server, firstVolume, lastVolume, server.store.largestKey());
     }
 
@@ -107,7 +120,10 @@ final class StoredFiles {
         if (known == null || !cluster.isRegistered(leader, known.server, known.lastVolume)) return;
         if (importedSinceNanos == 0) importedSinceNanos = time.nanos();
         if (volume < known.firstVolume || volume > known.lastVolume || firstKey > known.largestKey) return;
-        history.reportViolation("new keys are above imported ones", leader + " allocates " + firstKey + " in volume " + volume + ", but " + known.server + " imported " + known.largestKey);
+        history.reportViolation(
+                "new keys are above imported ones",
+                leader + " allocates " + firstKey + " in volume " + volume + ", but " + known.server + " imported "
+                        + known.largestKey);
     }
 
     /** Called when all replicas have acknowledged a file. */
@@ -148,8 +164,10 @@ final class StoredFiles {
         // A follower may learn about one replica of a new volume a few milliseconds before the other.
         if (isNew || !cluster.isUndisturbed(master)) return required;
         // SeaweedFS servers take longer to reconnect to a new leader.
-        cluster.holdersOf(volume).stream().filter(server -> server.isKelp && cluster.isUndisturbed(server.machine))
-                .filter(server -> cluster.isRegistered(master, server, volume)).forEach(required::add);
+        cluster.holdersOf(volume).stream()
+                .filter(server -> server.isKelp && cluster.isUndisturbed(server.machine))
+                .filter(server -> cluster.isRegistered(master, server, volume))
+                .forEach(required::add);
         return required;
     }
 
@@ -161,17 +179,26 @@ final class StoredFiles {
     void lookedUp(Machine master, int volume, VolumeIdLocation entry, Set<VolumeMachine> required) {
         // This holds even while its servers are down: the registry must retain their volumes.
         if (written.containsKey(volume) && entry.getError().contains("not found")) {
-            history.reportViolation("a non-empty volume is never \"not found\"", master + " returned \"" + entry.getError() + "\"");
+            history.reportViolation(
+                    "a non-empty volume is never \"not found\"", master + " returned \"" + entry.getError() + "\"");
         }
-        List<String> urls = entry.getLocationsList().stream().map(Location::getUrl).toList();
+        List<String> urls =
+                entry.getLocationsList().stream().map(Location::getUrl).toList();
         Set<VolumeMachine> stillRequired = required(master, volume);
-        required.stream().filter(stillRequired::contains).filter(server -> !urls.contains(server.machine.address.http())).findAny()
-                .ifPresent(server -> history.reportViolation("lookups never omit a healthy server",
-                        master + " returned " + urls + " for " + volume + ", without " + server + "; " + entry.getError()));
+        required.stream()
+                .filter(stillRequired::contains)
+                .filter(server -> !urls.contains(server.machine.address.http()))
+                .findAny()
+                .ifPresent(server -> history.reportViolation(
+                        "lookups never omit a healthy server",
+                        master + " returned " + urls + " for " + volume + ", without " + server + "; "
+                                + entry.getError()));
         for (Location location : entry.getLocationsList()) {
             VolumeMachine server = cluster.server(location.getUrl());
             if (written.containsKey(volume) && !server.store.has(volume)) {
-                history.reportViolation("lookups return only servers that have the volume", master + " returned " + server + " for " + volume);
+                history.reportViolation(
+                        "lookups return only servers that have the volume",
+                        master + " returned " + server + " for " + volume);
             }
         }
     }

@@ -46,6 +46,7 @@ final class VirtualTime {
      * Threads are numbered when they first run. A virtual thread always passes the same continuation to its scheduler.
      */
     private final Map<Runnable, Integer> threadNumbers = new IdentityHashMap<>();
+
     private final SplittableRandom order;
     private long nanos;
     private long timersCreated;

@@ -30,7 +30,8 @@ final class VolumeMachine {
     private final SplittableRandom random;
     private @Nullable SimulatedHeartbeat heartbeat;
 
-    VolumeMachine(Machine machine, String rack, boolean isKelp, List<Machine> masters, Simulation.World world, Seed seed) {
+    VolumeMachine(
+            Machine machine, String rack, boolean isKelp, List<Machine> masters, Simulation.World world, Seed seed) {
         this.machine = machine;
         this.rack = rack;
         this.isKelp = isKelp;
@@ -64,7 +65,10 @@ final class VolumeMachine {
 
     /** Removes an empty volume while the server is down. */
     void loseEmptyVolume() {
-        List<Integer> empty = store.list().stream().map(VolumeInformationMessage::getId).filter(store::isEmpty).toList();
+        List<Integer> empty = store.list().stream()
+                .map(VolumeInformationMessage::getId)
+                .filter(store::isEmpty)
+                .toList();
         if (empty.isEmpty()) return;
         int volume = empty.get(random.nextInt(empty.size()));
         world.history().note(machine + " loses volume " + volume);
@@ -81,9 +85,14 @@ final class VolumeMachine {
     }
 
     private static VolumeShortInformationMessage brief(VolumeInformationMessage info) {
-        return VolumeShortInformationMessage.newBuilder().setId(info.getId()).setCollection(info.getCollection())
-                .setReplicaPlacement(info.getReplicaPlacement()).setVersion(info.getVersion()).setTtl(info.getTtl())
-                .setDiskType(info.getDiskType()).build();
+        return VolumeShortInformationMessage.newBuilder()
+                .setId(info.getId())
+                .setCollection(info.getCollection())
+                .setReplicaPlacement(info.getReplicaPlacement())
+                .setVersion(info.getVersion())
+                .setTtl(info.getTtl())
+                .setDiskType(info.getDiskType())
+                .build();
     }
 
     private final class Service extends VolumeServerImplBase {
@@ -98,13 +107,19 @@ final class VolumeMachine {
             world.files().allocated(VolumeMachine.this, request);
             if (random.nextInt(50) == 0) {
                 world.history().note(machine + " has no space for volume " + request.getVolumeId());
-                response.onError(Status.UNKNOWN.withDescription("no space left on device").asRuntimeException());
+                response.onError(Status.UNKNOWN
+                        .withDescription("no space left on device")
+                        .asRuntimeException());
                 return;
             }
-            VolumeInformationMessage info = VolumeInformationMessage.newBuilder().setId(request.getVolumeId())
-                    .setCollection(request.getCollection()).setVersion(request.getVersion())
-                    .setReplicaPlacement(ReplicaPlacement.parse(request.getReplication()).toByte())
-                    .setDiskType(request.getDiskType()).build();
+            VolumeInformationMessage info = VolumeInformationMessage.newBuilder()
+                    .setId(request.getVolumeId())
+                    .setCollection(request.getCollection())
+                    .setVersion(request.getVersion())
+                    .setReplicaPlacement(
+                            ReplicaPlacement.parse(request.getReplication()).toByte())
+                    .setDiskType(request.getDiskType())
+                    .build();
             store.create(info);
             SimulatedHeartbeat known = heartbeat;
             if (known != null) known.report(beat -> beat.addNewVolumes(brief(info)));
@@ -115,7 +130,9 @@ final class VolumeMachine {
         @Override
         public void volumeDelete(VolumeDeleteRequest request, StreamObserver<VolumeDeleteResponse> response) {
             if (!store.isEmpty(request.getVolumeId())) {
-                response.onError(Status.FAILED_PRECONDITION.withDescription("volume not empty").asRuntimeException());
+                response.onError(Status.FAILED_PRECONDITION
+                        .withDescription("volume not empty")
+                        .asRuntimeException());
                 return;
             }
             if (store.has(request.getVolumeId())) {

@@ -69,8 +69,10 @@ final class Cluster implements LiveTopology.Listener {
 
     /** Returns the registered shards of a volume on a server as a bit mask. */
     int registeredShards(String nodeId, int volumeId) {
-        return registry.getOrDefault(nodeId, unknown(nodeId)).shards()
-                .getOrDefault(volumeId, RegisteredShards.getDefaultInstance()).getShardBits();
+        return registry.getOrDefault(nodeId, unknown(nodeId))
+                .shards()
+                .getOrDefault(volumeId, RegisteredShards.getDefaultInstance())
+                .getShardBits();
     }
 
     private static Registration unknown(String nodeId) {
@@ -79,14 +81,24 @@ final class Cluster implements LiveTopology.Listener {
 
     static Heartbeat.Builder heartbeat(String id, int port, VolumeInformationMessage... volumes) {
         return Heartbeat.newBuilder()
-                .setIp("10.0.0.1").setPort(port).setId(id).setDataCenter("dc").setRack("r")
-                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)).addLocationUuids("uuid of " + id)
-                .addAllVolumes(List.of(volumes)).setHasNoVolumes(volumes.length == 0);
+                .setIp("10.0.0.1")
+                .setPort(port)
+                .setId(id)
+                .setDataCenter("dc")
+                .setRack("r")
+                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
+                .addLocationUuids("uuid of " + id)
+                .addAllVolumes(List.of(volumes))
+                .setHasNoVolumes(volumes.length == 0);
     }
 
     static VolumeInformationMessage volume(int id, String replication, long size) {
         return VolumeInformationMessage.newBuilder()
-                .setId(id).setSize(size).setVersion(3).setReplicaPlacement(ReplicaPlacement.parse(replication).toByte()).build();
+                .setId(id)
+                .setSize(size)
+                .setVersion(3)
+                .setReplicaPlacement(ReplicaPlacement.parse(replication).toByte())
+                .build();
     }
 
     static LayoutKey key(String replication) {
@@ -94,7 +106,9 @@ final class Cluster implements LiveTopology.Listener {
     }
 
     List<String> writable(String replication) {
-        return topology.writable(key(replication)).volumes().stream().map(volume -> volume.volume().toString()).toList();
+        return topology.writable(key(replication)).volumes().stream()
+                .map(volume -> volume.volume().toString())
+                .toList();
     }
 
     @Override

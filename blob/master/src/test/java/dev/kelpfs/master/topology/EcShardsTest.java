@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests EC shards in heartbeats and in the registry. */
 class EcShardsTest {
-    private static final Heartbeat.Builder REGULAR_HEARTBEAT = Heartbeat.newBuilder()
-            .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10));
+    private static final Heartbeat.Builder REGULAR_HEARTBEAT =
+            Heartbeat.newBuilder().addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10));
 
     private final Cluster cluster = new Cluster();
 
@@ -25,7 +25,8 @@ class EcShardsTest {
     private HeartbeatSession connected(String name, VolumeEcShardInformationMessage... shards) {
         HeartbeatSession stream = cluster.stream(name);
         send(stream, heartbeat("a", 8080));
-        for (VolumeEcShardInformationMessage info : shards) send(stream, Heartbeat.newBuilder().addNewEcShards(info));
+        for (VolumeEcShardInformationMessage info : shards)
+            send(stream, Heartbeat.newBuilder().addNewEcShards(info));
         return stream;
     }
 
@@ -41,7 +42,9 @@ class EcShardsTest {
 
     @Test
     void removesMissingShardsOnlyOnFullListFromEstablishedStream() {
-        send(connected("a"), Heartbeat.newBuilder().addEcShards(shards(7, 0, 0b0111)).addEcShards(shards(8, 0, 0b1)));
+        send(
+                connected("a"),
+                Heartbeat.newBuilder().addEcShards(shards(7, 0, 0b0111)).addEcShards(shards(8, 0, 0b1)));
         cluster.topology.streamEnded(connected("cut"));
         cluster.register();
 
@@ -49,11 +52,15 @@ class EcShardsTest {
         cluster.advanceClock(Duration.ofSeconds(1));
         send(newer, REGULAR_HEARTBEAT);
         assertThat(cluster.topology.hasCompleteShards("a")).isFalse();
-        assertThat(cluster.registeredShards("a", 8)).as("the server has not reported shards yet").isEqualTo(0b1);
+        assertThat(cluster.registeredShards("a", 8))
+                .as("the server has not reported shards yet")
+                .isEqualTo(0b1);
 
         HeartbeatSession newest = connected("newest");
         send(newest, Heartbeat.newBuilder().addEcShards(shards(7, 0, 0b1010)));
-        assertThat(cluster.registeredShards("a", 7)).as("the stream may be stale").isEqualTo(0b1111);
+        assertThat(cluster.registeredShards("a", 7))
+                .as("the stream may be stale")
+                .isEqualTo(0b1111);
         assertThat(cluster.registeredShards("a", 8)).isEqualTo(0b1);
         cluster.advanceClock(Duration.ofSeconds(1));
         send(newest, REGULAR_HEARTBEAT);
@@ -75,14 +82,22 @@ class EcShardsTest {
     @Test
     void ignoresShardsWithInvalidCollectionName() {
         HeartbeatSession stream = connected("a");
-        send(stream, Heartbeat.newBuilder()
-                .addEcShards(shards(7, 0, 1).toBuilder().setCollection("a/b")).addEcShards(shards(8, 0, 1)).addEcShards(shards(9, 0, 0)));
+        send(
+                stream,
+                Heartbeat.newBuilder()
+                        .addEcShards(shards(7, 0, 1).toBuilder().setCollection("a/b"))
+                        .addEcShards(shards(8, 0, 1))
+                        .addEcShards(shards(9, 0, 0)));
         assertThat(cluster.topology.locate(new VolumeId(7))).isEmpty();
         assertThat(cluster.topology.locate(new VolumeId(8))).isPresent();
         assertThat(cluster.topology.locate(new VolumeId(9))).isEmpty();
     }
 
     private static VolumeEcShardInformationMessage shards(int volume, int disk, int bits) {
-        return VolumeEcShardInformationMessage.newBuilder().setId(volume).setDiskId(disk).setEcIndexBits(bits).build();
+        return VolumeEcShardInformationMessage.newBuilder()
+                .setId(volume)
+                .setDiskId(disk)
+                .setEcIndexBits(bits)
+                .build();
     }
 }

@@ -29,10 +29,13 @@ class HeartbeatProcessorTest {
 
     @Test
     void firstHeartbeatAddsServerAndVolumes() {
-        assertThat(send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)))).isEqualTo(FIRST);
+        assertThat(send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10))))
+                .isEqualTo(FIRST);
         NodeLocation location = new NodeLocation("a", "10.0.0.1:8080", "10.0.0.1:8080", 18080, "dc", "r");
-        assertThat(cluster.changes).containsExactly(new LocationChange(location, List.of(1, 2), List.of(), List.of(), List.of()));
-        assertThat(cluster.topology.locate(new VolumeId(1)).orElseThrow().locations()).containsExactly(location);
+        assertThat(cluster.changes)
+                .containsExactly(new LocationChange(location, List.of(1, 2), List.of(), List.of(), List.of()));
+        assertThat(cluster.topology.locate(new VolumeId(1)).orElseThrow().locations())
+                .containsExactly(location);
     }
 
     @Test
@@ -47,8 +50,11 @@ class HeartbeatProcessorTest {
 
     @Test
     void firstHeartbeatMustListAllVolumes() {
-        assertThat(send(stream, Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080))).isInstanceOf(HeartbeatOutcome.Rejected.class);
-        assertThat(send(cluster.stream("b"), Heartbeat.newBuilder().setHasNoVolumes(true).addLocationUuids("u")))
+        assertThat(send(stream, Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080)))
+                .isInstanceOf(HeartbeatOutcome.Rejected.class);
+        assertThat(send(
+                        cluster.stream("b"),
+                        Heartbeat.newBuilder().setHasNoVolumes(true).addLocationUuids("u")))
                 .isEqualTo(new HeartbeatOutcome.Ignored());
     }
 
@@ -59,16 +65,27 @@ class HeartbeatProcessorTest {
         VolumeInformationMessage.Builder reported = volume(1, "000", 5).toBuilder();
         for (FieldDescriptor field : VolumeInformationMessage.getDescriptor().getFields()) {
             if (field.getNumber() == VolumeInformationMessage.ID_FIELD_NUMBER) continue;
-            reported.setField(field, switch (field.getJavaType()) {
-                case INT -> 1;
-                case LONG -> 7L;
-                case BOOLEAN -> true;
-                case STRING -> "ssd";
-                default -> throw new AssertionError("no test value for " + field);
-            });
+            reported.setField(
+                    field,
+                    switch (field.getJavaType()) {
+                        case INT -> 1;
+                        case LONG -> 7L;
+                        case BOOLEAN -> true;
+                        case STRING -> "ssd";
+                        default -> throw new AssertionError("no test value for " + field);
+                    });
             send(stream, heartbeat("a", 80, reported.build()));
-            List<VolumeInformationMessage> described = cluster.topology.describe(VolumeFilter.ALL).getDataCenterInfos(0).getRackInfos(0)
-                    .getDataNodeInfos(0).getDiskInfosMap().values().stream().flatMap(disk -> disk.getVolumeInfosList().stream()).toList();
+            List<VolumeInformationMessage> described = cluster
+                    .topology
+                    .describe(VolumeFilter.ALL)
+                    .getDataCenterInfos(0)
+                    .getRackInfos(0)
+                    .getDataNodeInfos(0)
+                    .getDiskInfosMap()
+                    .values()
+                    .stream()
+                    .flatMap(disk -> disk.getVolumeInfosList().stream())
+                    .toList();
             assertThat(described).as(field.getName()).containsExactly(reported.build());
         }
     }
@@ -100,8 +117,13 @@ class HeartbeatProcessorTest {
     @Test
     void appliesDeltasAndKeepsVolumeInBothLists() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
-        send(stream, Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080)
-                .addNewVolumes(shortInfo(3)).addDeletedVolumes(shortInfo(1)));
+        send(
+                stream,
+                Heartbeat.newBuilder()
+                        .setIp("10.0.0.1")
+                        .setPort(8080)
+                        .addNewVolumes(shortInfo(3))
+                        .addDeletedVolumes(shortInfo(1)));
         assertThat(cluster.topology.locate(new VolumeId(3))).isPresent();
         assertThat(cluster.topology.locate(new VolumeId(1))).isEmpty();
         cluster.changes.clear();
@@ -117,13 +139,20 @@ class HeartbeatProcessorTest {
         long both = ReportHash.of(one) ^ ReportHash.of(two);
         send(stream, heartbeat("a", 8080, one, two).setVolumeDigest(both));
         VolumeInformationMessage grown = volume(2, "000", 30);
-        Heartbeat.Builder regular = Heartbeat.newBuilder().addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
+        Heartbeat.Builder regular = Heartbeat.newBuilder()
+                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
                 .addLocationUuids("uuid of a");
-        assertThat(send(stream, regular.clone().addChangedVolumes(grown).setVolumeDigest(ReportHash.of(one) ^ ReportHash.of(grown))))
+        assertThat(send(
+                        stream,
+                        regular.clone()
+                                .addChangedVolumes(grown)
+                                .setVolumeDigest(ReportHash.of(one) ^ ReportHash.of(grown))))
                 .isEqualTo(NEXT);
-        assertThat(send(stream, regular.clone().setVolumeDigest(both))).isEqualTo(new HeartbeatOutcome.Accepted(false, true));
+        assertThat(send(stream, regular.clone().setVolumeDigest(both)))
+                .isEqualTo(new HeartbeatOutcome.Accepted(false, true));
         assertThat(send(stream, regular.clone())).isEqualTo(NEXT);
-        assertThat(send(stream, heartbeat("a", 8080, one, two).setVolumeDigest(12345))).isEqualTo(NEXT);
+        assertThat(send(stream, heartbeat("a", 8080, one, two).setVolumeDigest(12345)))
+                .isEqualTo(NEXT);
         assertThat(send(stream, heartbeat("a", 8080).setVolumeDigest(0))).isEqualTo(NEXT);
         assertThat(send(stream, regular.clone().setVolumeDigest(0))).isEqualTo(NEXT);
     }
@@ -146,7 +175,8 @@ class HeartbeatProcessorTest {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10)));
         cluster.changes.clear();
         send(cluster.stream("newer"), heartbeat("a", 8081, volume(1, "000", 10)));
-        assertThat(cluster.changes).extracting(change -> change.location().url() + change.newVolumes() + change.removedVolumes())
+        assertThat(cluster.changes)
+                .extracting(change -> change.location().url() + change.newVolumes() + change.removedVolumes())
                 .containsExactlyInAnyOrder("10.0.0.1:8080[][1]", "10.0.0.1:8081[1][]");
     }
 
@@ -155,14 +185,16 @@ class HeartbeatProcessorTest {
         send(stream, heartbeat("", 8080, volume(1, "000", 10)));
         send(cluster.stream("named"), heartbeat("n1", 8080, volume(1, "000", 10)));
         assertThat(cluster.topology.locations()).hasSize(1);
-        assertThat(cluster.topology.locate(new VolumeId(1)).orElseThrow().locations()).extracting(NodeLocation::nodeId)
+        assertThat(cluster.topology.locate(new VolumeId(1)).orElseThrow().locations())
+                .extracting(NodeLocation::nodeId)
                 .containsExactly("n1");
     }
 
     @Test
     void rejectsDirectoriesOfAnotherConnectedServer() {
         send(stream, heartbeat("a", 8080));
-        HeartbeatOutcome outcome = send(cluster.stream("b"), heartbeat("b", 8081).clearLocationUuids().addLocationUuids("uuid of a"));
+        HeartbeatOutcome outcome = send(
+                cluster.stream("b"), heartbeat("b", 8081).clearLocationUuids().addLocationUuids("uuid of a"));
         assertThat(outcome).isEqualTo(new HeartbeatOutcome.DuplicateDirectories(List.of("uuid of a"), "a"));
         assertThat(cluster.topology.location("a")).isPresent();
         assertThat(cluster.topology.location("b")).isEmpty();
@@ -172,7 +204,9 @@ class HeartbeatProcessorTest {
     void stoppingServerLeavesTopologyButStaysRegistered() {
         send(stream, heartbeat("a", 8080, volume(1, "000", 10)));
         cluster.register();
-        assertThat(send(stream, Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setHasNoVolumes(true)))
+        assertThat(send(
+                        stream,
+                        Heartbeat.newBuilder().setIp("10.0.0.1").setPort(8080).setHasNoVolumes(true)))
                 .isEqualTo(new HeartbeatOutcome.ServerStopping());
         cluster.register();
         assertThat(cluster.topology.locate(new VolumeId(1))).isEmpty();
@@ -240,19 +274,27 @@ class HeartbeatProcessorTest {
         HeartbeatSession newer = cluster.stream("newer");
         send(newer, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "001", 10)));
         cluster.register();
-        assertThat(cluster.topology.placementDoubt(new VolumeId(1))).contains("had replication 001 before a reconnected with 000");
+        assertThat(cluster.topology.placementDoubt(new VolumeId(1)))
+                .contains("had replication 001 before a reconnected with 000");
         assertThat(cluster.topology.placementDoubt(new VolumeId(2))).isEmpty();
 
         cluster.advanceClock(Duration.ofSeconds(1));
         send(newer, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         cluster.register();
         assertThat(cluster.topology.placementDoubt(new VolumeId(1))).isNotEmpty();
-        assertThat(cluster.topology.placementDoubt(new VolumeId(2))).as("changed while connected").isEmpty();
+        assertThat(cluster.topology.placementDoubt(new VolumeId(2)))
+                .as("changed while connected")
+                .isEmpty();
     }
 
     @Test
     void missingVolumeExpires() {
-        Heartbeat.Builder expiring = heartbeat("a", 8080, volume(1, "000", 10).toBuilder().setTtl(Ttl.parse("3m").toWire()).build());
+        Heartbeat.Builder expiring = heartbeat(
+                "a",
+                8080,
+                volume(1, "000", 10).toBuilder()
+                        .setTtl(Ttl.parse("3m").toWire())
+                        .build());
         send(stream, expiring);
         cluster.register();
         cluster.advanceClock(Duration.ofSeconds(1));
@@ -268,11 +310,15 @@ class HeartbeatProcessorTest {
     /** Kelp servers report volumes whose files are present but not served, for example after a manual unmount. */
     @Test
     void unmountedVolumeIsNotDeleted() {
-        HeartbeatSession kelp = new HeartbeatSession(reason -> { }, true);
+        HeartbeatSession kelp = new HeartbeatSession(reason -> {}, true);
         send(kelp, heartbeat("a", 8080, volume(1, "000", 10), volume(2, "000", 10)));
         cluster.register();
         cluster.advanceClock(Duration.ofSeconds(1));
-        send(kelp, Heartbeat.newBuilder().addDeletedVolumes(shortInfo(1).toBuilder().clearVersion()).addDeletedVolumes(shortInfo(2)));
+        send(
+                kelp,
+                Heartbeat.newBuilder()
+                        .addDeletedVolumes(shortInfo(1).toBuilder().clearVersion())
+                        .addDeletedVolumes(shortInfo(2)));
         assertThat(cluster.topology.unservedBy(new VolumeId(1))).containsExactly("a");
         assertThat(cluster.topology.unservedBy(new VolumeId(2))).isEmpty();
         assertThat(cluster.topology.hasDeleted("a", new VolumeId(2))).isTrue();
@@ -289,7 +335,10 @@ class HeartbeatProcessorTest {
         assertThat(cluster.topology.locate(new VolumeId(1))).isPresent();
         assertThat(cluster.writable("000")).containsExactly("2");
         cluster.advanceClock(Duration.ofSeconds(1));
-        send(newer, Heartbeat.newBuilder().addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)));
+        send(
+                newer,
+                Heartbeat.newBuilder()
+                        .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10)));
         cluster.register();
         assertThat(cluster.registered("a")).containsExactly(2);
         assertThat(cluster.topology.locate(new VolumeId(1))).isEmpty();
@@ -313,12 +362,21 @@ class HeartbeatProcessorTest {
 
     @Test
     void ignoresVolumeWithInvalidCollectionName() {
-        send(stream, heartbeat("a", 8080, volume(1, "000", 10).toBuilder().setCollection("a/b").build(), volume(2, "000", 10)));
+        send(
+                stream,
+                heartbeat(
+                        "a",
+                        8080,
+                        volume(1, "000", 10).toBuilder().setCollection("a/b").build(),
+                        volume(2, "000", 10)));
         assertThat(cluster.topology.locate(new VolumeId(1))).isEmpty();
         assertThat(cluster.topology.locate(new VolumeId(2))).isPresent();
     }
 
     private static VolumeShortInformationMessage shortInfo(int id) {
-        return VolumeShortInformationMessage.newBuilder().setId(id).setVersion(3).build();
+        return VolumeShortInformationMessage.newBuilder()
+                .setId(id)
+                .setVersion(3)
+                .build();
     }
 }

@@ -42,15 +42,21 @@ class RepairableVolumesTest {
                 cluster.topology.streamEnded(stream);
             } else {
                 // A reconnecting server may be in a different rack.
-                HeartbeatSession next = stream == null || random.nextInt(5) == 0 ? cluster.stream("s" + server) : stream;
+                HeartbeatSession next =
+                        stream == null || random.nextInt(5) == 0 ? cluster.stream("s" + server) : stream;
                 streams.put(server, next);
-                cluster.topology.processHeartbeat(next, Cluster.heartbeat("s" + server, 8000 + server, volumes(random))
-                        .setDataCenter("dc" + server % 2).setRack("r" + random.nextInt(2)).build());
+                cluster.topology.processHeartbeat(
+                        next,
+                        Cluster.heartbeat("s" + server, 8000 + server, volumes(random))
+                                .setDataCenter("dc" + server % 2)
+                                .setRack("r" + random.nextInt(2))
+                                .build());
             }
             TopologyInfo some = cluster.topology.describeRepairable();
             TopologyInfo all = cluster.topology.describe(VolumeFilter.ALL);
             List<VolumeStep> plan = RepairPlanner.plan(ClusterView.of(all, Set.of()), _ -> true);
-            assertThat(RepairPlanner.plan(ClusterView.of(some, Set.of()), _ -> true)).isEqualTo(plan);
+            assertThat(RepairPlanner.plan(ClusterView.of(some, Set.of()), _ -> true))
+                    .isEqualTo(plan);
             planned += plan.size();
         }
         return planned;

@@ -14,27 +14,34 @@ import org.junit.jupiter.api.Test;
 class VolumeLocatorTest {
     private static final VolumeId VOLUME = new VolumeId(7);
     private static final LocatedVolume LOCATIONS = new LocatedVolume(
-            new CollectionName("pictures"), List.of(new NodeLocation("a", "10.0.0.1:8080", "10.0.0.1:8080", 18080, "dc", "r")));
+            new CollectionName("pictures"),
+            List.of(new NodeLocation("a", "10.0.0.1:8080", "10.0.0.1:8080", 18080, "dc", "r")));
 
     @Test
     void anyMasterFindsServedVolume() {
         assertThat(find(Optional.of(LOCATIONS), List.of("a"), false, "")).isEqualTo(new Found.Available(LOCATIONS));
-        assertThat(find(Optional.of(LOCATIONS), List.of("a"), false, "pictures")).isEqualTo(new Found.Available(LOCATIONS));
+        assertThat(find(Optional.of(LOCATIONS), List.of("a"), false, "pictures"))
+                .isEqualTo(new Found.Available(LOCATIONS));
     }
 
     @Test
     void volumeOnDisconnectedServersIsUnavailable() {
         Found found = find(Optional.empty(), List.of("a", "b"), true, "");
         assertThat(found).isInstanceOf(Found.Unavailable.class);
-        assertThat(((Found.Unavailable) found).reason()).contains("7").contains("a, b").contains("start one");
+        assertThat(((Found.Unavailable) found).reason())
+                .contains("7")
+                .contains("a, b")
+                .contains("start one");
     }
 
     @Test
     void unservedVolumeIsUnavailable() {
         Holders notServing = new Holders(List.of(), List.of("a"), List.of());
         Found found = new VolumeLocator(volume -> Optional.empty(), volume -> notServing, () -> true).find(VOLUME, "");
-        assertThat(found).isInstanceOfSatisfying(Found.Unavailable.class, unavailable -> assertThat(unavailable.reason())
-                .contains("7 is stored on a", "log"));
+        assertThat(found)
+                .isInstanceOfSatisfying(
+                        Found.Unavailable.class,
+                        unavailable -> assertThat(unavailable.reason()).contains("7 is stored on a", "log"));
     }
 
     /**
@@ -44,7 +51,9 @@ class VolumeLocatorTest {
     @Test
     void findsVolumeThatAppearsDuringLookup() {
         for (Holders seen : List.of(Holders.NONE, new Holders(List.of(), List.of(), List.of("a")))) {
-            Iterator<Optional<LocatedVolume>> locations = List.of(Optional.<LocatedVolume>empty(), Optional.of(LOCATIONS)).iterator();
+            Iterator<Optional<LocatedVolume>> locations = List.of(
+                            Optional.<LocatedVolume>empty(), Optional.of(LOCATIONS))
+                    .iterator();
             Found found = new VolumeLocator(volume -> locations.next(), volume -> seen, () -> true).find(VOLUME, "");
             assertThat(found).isEqualTo(new Found.Available(LOCATIONS));
         }
@@ -58,11 +67,14 @@ class VolumeLocatorTest {
 
     @Test
     void unknownVolumesAreUnavailableWhileServersAreExpected() {
-        Found unknown = new VolumeLocator(volume -> Optional.empty(), volume -> Holders.NONE, () -> true, () -> true).find(VOLUME, "");
-        assertThat(unknown).isInstanceOfSatisfying(Found.Unavailable.class, unavailable -> assertThat(unavailable.reason())
-                .doesNotContain("not found"));
+        Found unknown = new VolumeLocator(volume -> Optional.empty(), volume -> Holders.NONE, () -> true, () -> true)
+                .find(VOLUME, "");
+        assertThat(unknown)
+                .isInstanceOfSatisfying(
+                        Found.Unavailable.class,
+                        unavailable -> assertThat(unavailable.reason()).doesNotContain("not found"));
         assertThat(new VolumeLocator(volume -> Optional.of(LOCATIONS), volume -> Holders.NONE, () -> true, () -> true)
-                .find(VOLUME, "music"))
+                        .find(VOLUME, "music"))
                 .isEqualTo(new Found.NotFound());
     }
 
@@ -71,8 +83,12 @@ class VolumeLocatorTest {
         assertThat(find(Optional.of(LOCATIONS), List.of("a"), true, "music")).isEqualTo(new Found.NotFound());
     }
 
-    private static Found find(Optional<LocatedVolume> locations, List<String> registered, boolean isAuthoritative, String collection) {
-        return new VolumeLocator(volume -> locations, volume -> new Holders(registered, List.of(), List.of()), () -> isAuthoritative)
+    private static Found find(
+            Optional<LocatedVolume> locations, List<String> registered, boolean isAuthoritative, String collection) {
+        return new VolumeLocator(
+                        volume -> locations,
+                        volume -> new Holders(registered, List.of(), List.of()),
+                        () -> isAuthoritative)
                 .find(VOLUME, collection);
     }
 }

@@ -52,7 +52,12 @@ class WritabilityTest {
     @Test
     void oneReadOnlyReplicaStopsWrites() {
         send(a, heartbeat("a", 1, volume(1, "001", 10)));
-        send(b, heartbeat("b", 2, volume(1, "001", 10).toBuilder().setReadOnly(true).build()));
+        send(
+                b,
+                heartbeat(
+                        "b",
+                        2,
+                        volume(1, "001", 10).toBuilder().setReadOnly(true).build()));
         cluster.register();
         assertThat(cluster.writable("001")).isEmpty();
         send(b, heartbeat("b", 2, volume(1, "001", 10)));
@@ -63,12 +68,20 @@ class WritabilityTest {
     @Test
     void conflictingReplicasAreReadableButNotWritable() {
         send(a, heartbeat("a", 1, volume(1, "001", 10)));
-        send(b, heartbeat("b", 2, volume(1, "001", 10).toBuilder().setCollection("other").build()));
+        send(
+                b,
+                heartbeat(
+                        "b",
+                        2,
+                        volume(1, "001", 10).toBuilder().setCollection("other").build()));
         cluster.register();
         assertThat(cluster.writable("001")).isEmpty();
-        assertThat(cluster.topology.conflicts(10)).singleElement().asString()
+        assertThat(cluster.topology.conflicts(10))
+                .singleElement()
+                .asString()
                 .contains("volume 1 has collection:other", " on b but ");
-        assertThat(cluster.topology.locate(new VolumeId(1)).orElseThrow().locations()).hasSize(2);
+        assertThat(cluster.topology.locate(new VolumeId(1)).orElseThrow().locations())
+                .hasSize(2);
     }
 
     @Test
@@ -76,7 +89,8 @@ class WritabilityTest {
         send(a, heartbeat("a", 1, volume(1, "000", Cluster.LIMIT)));
         cluster.register();
         assertThat(cluster.writable("000")).isEmpty();
-        VolumeInformationMessage vacuumed = volume(1, "000", 10).toBuilder().setCompactRevision(1).build();
+        VolumeInformationMessage vacuumed =
+                volume(1, "000", 10).toBuilder().setCompactRevision(1).build();
         cluster.advanceClock(Duration.ofSeconds(10));
         send(a, heartbeat("a", 1, vacuumed));
         cluster.register();
@@ -90,7 +104,12 @@ class WritabilityTest {
     void fullVolumeReopensWithoutNewReport() {
         send(a, heartbeat("a", 1, volume(1, "000", Cluster.LIMIT)));
         cluster.register();
-        send(a, heartbeat("a", 1, volume(1, "000", 10).toBuilder().setCompactRevision(1).build()));
+        send(
+                a,
+                heartbeat(
+                        "a",
+                        1,
+                        volume(1, "000", 10).toBuilder().setCompactRevision(1).build()));
         cluster.advanceClock(Duration.ofSeconds(12));
         cluster.topology.tick();
         assertThat(cluster.writable("000")).isEmpty();
@@ -104,9 +123,17 @@ class WritabilityTest {
 
     @Test
     void heartbeatsWithoutChangesReducePendingBytes() {
-        send(a, heartbeat("a", 1, volume(1, "000", 10), volume(2, "000", Cluster.LIMIT), volume(3, "000", Cluster.LIMIT)));
+        send(
+                a,
+                heartbeat(
+                        "a",
+                        1,
+                        volume(1, "000", 10),
+                        volume(2, "000", Cluster.LIMIT),
+                        volume(3, "000", Cluster.LIMIT)));
         cluster.register();
-        WritableVolume volume = cluster.topology.writable(Cluster.key("000")).volumes().getFirst();
+        WritableVolume volume =
+                cluster.topology.writable(Cluster.key("000")).volumes().getFirst();
         volume.addPending(1, Cluster.LIMIT);
         cluster.topology.tick();
         assertThat(cluster.writable("000")).isEmpty();
@@ -132,7 +159,8 @@ class WritabilityTest {
     void pendingBytesFillVolumeAndDecayWithReports() {
         send(a, heartbeat("a", 1, volume(1, "000", 10)));
         cluster.register();
-        WritableVolume volume = cluster.topology.writable(Cluster.key("000")).volumes().getFirst();
+        WritableVolume volume =
+                cluster.topology.writable(Cluster.key("000")).volumes().getFirst();
         volume.addPending(1, Cluster.LIMIT);
         assertThat(volume.remainingBytes()).isNegative();
         assertThat(volume.isCrowded()).isTrue();
@@ -152,7 +180,8 @@ class WritabilityTest {
     void unusedFileIdsNeverCloseVolume() {
         send(a, heartbeat("a", 1, volume(1, "000", 10)));
         cluster.register();
-        WritableVolume volume = cluster.topology.writable(Cluster.key("000")).volumes().getFirst();
+        WritableVolume volume =
+                cluster.topology.writable(Cluster.key("000")).volumes().getFirst();
         for (int i = 0; i < 100_000; i++) volume.addPending(10, 0);
         assertThat(volume.remainingBytes()).isGreaterThan(Cluster.LIMIT / 2);
     }
@@ -181,16 +210,27 @@ class WritabilityTest {
         assertThat(cluster.topology.locate(new VolumeId(1))).isPresent();
         assertThat(cluster.topology.nodes().getFirst().problem()).contains("18446744073709551615");
         send(cluster.stream("a again"), heartbeat("a", 1, volume(1, "000", 10)));
-        assertThat(cluster.writable("000")).as("the file was deleted and the server restarted").containsExactly("1");
+        assertThat(cluster.writable("000"))
+                .as("the file was deleted and the server restarted")
+                .containsExactly("1");
     }
 
     @Test
     void layoutUsageCountsWritableCrowdedAndUnderReplicated() {
-        send(a, heartbeat("a", 1, volume(1, "001", 10), volume(2, "001", Cluster.LIMIT * 95 / 100), volume(3, "001", 10)));
+        send(
+                a,
+                heartbeat(
+                        "a",
+                        1,
+                        volume(1, "001", 10),
+                        volume(2, "001", Cluster.LIMIT * 95 / 100),
+                        volume(3, "001", 10)));
         send(b, heartbeat("b", 2, volume(1, "001", 10), volume(2, "001", Cluster.LIMIT * 95 / 100)));
         cluster.register();
         assertThat(cluster.topology.layoutUse()).containsExactly(new LayoutUse(Cluster.key("001"), 2, 1, 1));
-        assertThat(cluster.topology.defects()).singleElement().satisfies(volume -> assertThat(volume.id()).isEqualTo(new VolumeId(3)));
+        assertThat(cluster.topology.defects())
+                .singleElement()
+                .satisfies(volume -> assertThat(volume.id()).isEqualTo(new VolumeId(3)));
         assertThat(cluster.topology.heldBack()).isEmpty();
         cluster.topology.streamEnded(b);
         assertThat(cluster.topology.layoutUse()).containsExactly(new LayoutUse(Cluster.key("001"), 0, 0, 3));
@@ -201,15 +241,22 @@ class WritabilityTest {
         send(a, heartbeat("a", 1, volume(1, "000", 10)));
         send(b, heartbeat("b", 2, volume(2, "000", 10)).setRack("r2"));
         cluster.register();
-        PlacementConstraints inSecondRack = new PlacementConstraints(ReplicaPlacement.SINGLE, DiskType.HDD, "dc", "r2", "");
+        PlacementConstraints inSecondRack =
+                new PlacementConstraints(ReplicaPlacement.SINGLE, DiskType.HDD, "dc", "r2", "");
         SplittableRandom random = new SplittableRandom(1);
         Set<String> picked = new HashSet<>();
         for (int i = 0; i < 50; i++) {
-            picked.add(cluster.topology.writable(Cluster.key("000")).pick(inSecondRack, random::nextInt).orElseThrow().volume().toString());
+            picked.add(cluster.topology
+                    .writable(Cluster.key("000"))
+                    .pick(inSecondRack, random::nextInt)
+                    .orElseThrow()
+                    .volume()
+                    .toString());
         }
         assertThat(picked).containsExactly("2");
         PlacementConstraints nowhere = new PlacementConstraints(ReplicaPlacement.SINGLE, DiskType.HDD, "", "r3", "");
-        assertThat(cluster.topology.writable(Cluster.key("000")).pick(nowhere, random::nextInt)).isEmpty();
+        assertThat(cluster.topology.writable(Cluster.key("000")).pick(nowhere, random::nextInt))
+                .isEmpty();
     }
 
     @Test
@@ -219,15 +266,19 @@ class WritabilityTest {
         SplittableRandom random = new SplittableRandom(1);
         int first = 0;
         for (int i = 0; i < 1000; i++) {
-            WritableVolume volume = cluster.topology.writable(Cluster.key("000"))
-                    .pick(PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), random::nextInt).orElseThrow();
+            WritableVolume volume = cluster.topology
+                    .writable(Cluster.key("000"))
+                    .pick(PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), random::nextInt)
+                    .orElseThrow();
             if (volume.volume().value() == 1) first++;
         }
         assertThat(first).isGreaterThan(800);
     }
 
     private boolean pick() {
-        return cluster.topology.writable(Cluster.key("000"))
-                .pick(PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), bound -> 0).isPresent();
+        return cluster.topology
+                .writable(Cluster.key("000"))
+                .pick(PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), bound -> 0)
+                .isPresent();
     }
 }

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 /** Tests picking while volumes are added and removed one at a time. */
 class WritableVolumesTest {
     private static final PlacementConstraints ANYWHERE = PlacementConstraints.anywhere(ReplicaPlacement.SINGLE);
-    private static final WritableVolume.Shared SHARED = new WritableVolume.Shared(1 << 30, 1 << 29, new PendingVolumes());
+    private static final WritableVolume.Shared SHARED =
+            new WritableVolume.Shared(1 << 30, 1 << 29, new PendingVolumes());
 
     private final WritableVolumes volumes = new WritableVolumes();
 
@@ -53,7 +54,8 @@ class WritableVolumesTest {
         WritableVolume presumed = volume(3, NodeLiveness.PRESUMED);
         List.of(presumed, confirmed, reachable).forEach(volumes::add);
         for (WritableVolume first : List.of(confirmed, reachable, presumed)) {
-            for (int i = 0; i < 20; i++) assertThat(volumes.pick(ANYWHERE, random::nextInt)).contains(first);
+            for (int i = 0; i < 20; i++)
+                assertThat(volumes.pick(ANYWHERE, random::nextInt)).contains(first);
             volumes.withdraw(first);
         }
         assertThat(volumes.pick(ANYWHERE, random::nextInt)).isEmpty();
@@ -77,7 +79,8 @@ class WritableVolumesTest {
             }
         });
         SplittableRandom random = new SplittableRandom(7);
-        while (!replacing.isDone()) assertThat(volumes.pick(ANYWHERE, random::nextInt)).isPresent();
+        while (!replacing.isDone())
+            assertThat(volumes.pick(ANYWHERE, random::nextInt)).isPresent();
         replacing.join();
     }
 }

@@ -24,17 +24,21 @@ class VacuumRulesTest {
 
     @Test
     void onlyCompleteWritableVolumesWithDeletedFilesAreChecked() {
-        assertThat(VacuumPolicy.evaluate(volume(10, 1, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Check.class);
+        assertThat(VacuumPolicy.evaluate(volume(10, 1, false, ""), ALL))
+                .isInstanceOf(VacuumPolicy.Decision.Check.class);
         assertThat(VacuumPolicy.evaluate(volume(0, 1, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Check.class);
         assertThat(VacuumPolicy.evaluate(volume(0, 0, false, ""), ALL)).isInstanceOf(VacuumPolicy.Decision.Clean.class);
-        assertThat(VacuumPolicy.evaluate(volume(10, 1, true, ""), ALL)).isEqualTo(new VacuumPolicy.Decision.Skip("read-only"));
-        assertThat(VacuumPolicy.evaluate(volume(10, 1, false, "1 of 2"), ALL)).isEqualTo(new VacuumPolicy.Decision.Skip("1 of 2"));
+        assertThat(VacuumPolicy.evaluate(volume(10, 1, true, ""), ALL))
+                .isEqualTo(new VacuumPolicy.Decision.Skip("read-only"));
+        assertThat(VacuumPolicy.evaluate(volume(10, 1, false, "1 of 2"), ALL))
+                .isEqualTo(new VacuumPolicy.Decision.Skip("1 of 2"));
     }
 
     @Test
     void explicitRequestsAndAZeroThresholdAlwaysCheck() {
         assertThat(VacuumPolicy.evaluate(volume(0, 0, true, ""), ONE)).isInstanceOf(VacuumPolicy.Decision.Check.class);
-        assertThat(VacuumPolicy.evaluate(volume(0, 0, false, "1 of 2"), ONE)).isInstanceOf(VacuumPolicy.Decision.Skip.class);
+        assertThat(VacuumPolicy.evaluate(volume(0, 0, false, "1 of 2"), ONE))
+                .isInstanceOf(VacuumPolicy.Decision.Skip.class);
         assertThat(VacuumPolicy.evaluate(volume(0, 0, false, ""), new VacuumRequest(0, 0, "")))
                 .isInstanceOf(VacuumPolicy.Decision.Check.class);
     }
@@ -90,7 +94,9 @@ class VacuumRulesTest {
         adminServerAlive.set(false);
         assertThat(vacuum.isEnabled()).isTrue();
         adminServerAlive.set(true);
-        assertThat(vacuum.isEnabled()).as("the override was cleared permanently").isTrue();
+        assertThat(vacuum.isEnabled())
+                .as("the override was cleared permanently")
+                .isTrue();
         vacuum.set(false, false);
         vacuum.set(true, true);
         assertThat(vacuum.isEnabled()).isFalse();
@@ -107,14 +113,23 @@ class VacuumRulesTest {
     }
 
     private static VolumeView volume(long deletedBytes, long deletedFiles, boolean readOnly, String defect) {
-        return new VolumeView(new VolumeId(1), KEY, List.of(location("a")), deletedBytes, deletedFiles, readOnly, defect);
+        return new VolumeView(
+                new VolumeId(1), KEY, List.of(location("a")), deletedBytes, deletedFiles, readOnly, defect);
     }
 
     private static VolumeView on(int id, String... nodes) {
-        return new VolumeView(new VolumeId(id), KEY, Arrays.stream(nodes).map(VacuumRulesTest::location).toList(), 1, 1, false, "");
+        return new VolumeView(
+                new VolumeId(id),
+                KEY,
+                Arrays.stream(nodes).map(VacuumRulesTest::location).toList(),
+                1,
+                1,
+                false,
+                "");
     }
 
-    private static final LayoutKey KEY = new LayoutKey(CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
+    private static final LayoutKey KEY =
+            new LayoutKey(CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD);
 
     private static NodeLocation location(String nodeId) {
         return new NodeLocation(nodeId, nodeId + ":1", nodeId + ":1", 2, "dc", "r");

@@ -45,14 +45,17 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
                 for (DataNodeInfo node : rack.getDataNodeInfosList()) {
                     StorageServer server = server(center.getId(), rack.getId(), node);
                     servers.add(server);
-                    node.getDiskInfosMap().forEach((type, disk) -> disk.getVolumeInfosList().forEach(info ->
-                            volumes.computeIfAbsent(Integer.toUnsignedLong(info.getId()), _ -> new ArrayList<>())
-                                    .add(new Found(info, replica(server, new DiskType(type), info)))));
+                    node.getDiskInfosMap()
+                            .forEach((type, disk) -> disk.getVolumeInfosList()
+                                    .forEach(info -> volumes.computeIfAbsent(
+                                                    Integer.toUnsignedLong(info.getId()), _ -> new ArrayList<>())
+                                            .add(new Found(info, replica(server, new DiskType(type), info)))));
                 }
             }
         }
         erasureCoded.forEach(volume -> volumes.remove(volume.value()));
-        return new ClusterView(servers, volumes.values().stream().map(ClusterView::volume).toList());
+        return new ClusterView(
+                servers, volumes.values().stream().map(ClusterView::volume).toList());
     }
 
     /** Returns a volume, or empty if no connected server has it. */
@@ -62,30 +65,48 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
 
     /** Returns a view with the same volumes but without the given servers as copy targets. */
     public ClusterView withoutTargets(Set<ServerAddress> excluded) {
-        return new ClusterView(servers.stream().filter(server -> !excluded.contains(server.address())).toList(), volumes);
+        return new ClusterView(
+                servers.stream()
+                        .filter(server -> !excluded.contains(server.address()))
+                        .toList(),
+                volumes);
     }
 
     private static StorageServer server(String dataCenter, String rack, DataNodeInfo node) {
         Map<DiskType, StorageServer.Slots> slots = new HashMap<>();
         for (Map.Entry<String, DiskInfo> disk : node.getDiskInfosMap().entrySet()) {
             long used = disk.getValue().getMaxVolumeCount() - disk.getValue().getFreeVolumeCount();
-            slots.put(new DiskType(disk.getKey()),
-                    new StorageServer.Slots(disk.getValue().getMaxVolumeCount(), Math.max(used, disk.getValue().getVolumeCount())));
+            slots.put(
+                    new DiskType(disk.getKey()),
+                    new StorageServer.Slots(
+                            disk.getValue().getMaxVolumeCount(),
+                            Math.max(used, disk.getValue().getVolumeCount())));
         }
         return new StorageServer(node.getId(), StorageServer.address(node), dataCenter, rack, slots);
     }
 
     private static VolumeReplica replica(StorageServer server, DiskType type, VolumeInformationMessage info) {
-        return new VolumeReplica(server, type, info.getSize(), info.getFileCount(), info.getDeleteCount(), info.getReadOnly(),
-                info.getCompactRevision(), info.getModifiedAtSecond(), !info.getRemoteStorageName().isEmpty());
+        return new VolumeReplica(
+                server,
+                type,
+                info.getSize(),
+                info.getFileCount(),
+                info.getDeleteCount(),
+                info.getReadOnly(),
+                info.getCompactRevision(),
+                info.getModifiedAtSecond(),
+                !info.getRemoteStorageName().isEmpty());
     }
 
     private static ReplicatedVolume volume(List<Found> replicas) {
         VolumeInformationMessage first = replicas.getFirst().info;
         return new ReplicatedVolume(
-                new VolumeId(first.getId()), new CollectionName(first.getCollection()),
-                ReplicaPlacement.fromByte((byte) first.getReplicaPlacement()), Ttl.fromWire(first.getTtl()),
-                replicas.stream().map(Found::replica).toList(), conflict(replicas));
+                new VolumeId(first.getId()),
+                new CollectionName(first.getCollection()),
+                ReplicaPlacement.fromByte((byte) first.getReplicaPlacement()),
+                Ttl.fromWire(first.getTtl()),
+                replicas.stream().map(Found::replica).toList(),
+                conflict(replicas));
     }
 
     private static String conflict(List<Found> replicas) {
@@ -96,7 +117,10 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
                 .toList();
         if (kinds.stream().distinct().count() == 1) return "";
         Map<String, String> serversByKind = new TreeMap<>();
-        for (int i = 0; i < kinds.size(); i++) serversByKind.merge(kinds.get(i), replicas.get(i).replica.server().id(), (a, b) -> a + ", " + b);
-        return serversByKind.entrySet().stream().map(kind -> kind.getKey() + " on " + kind.getValue()).collect(Collectors.joining("; "));
+        for (int i = 0; i < kinds.size(); i++)
+            serversByKind.merge(kinds.get(i), replicas.get(i).replica.server().id(), (a, b) -> a + ", " + b);
+        return serversByKind.entrySet().stream()
+                .map(kind -> kind.getKey() + " on " + kind.getValue())
+                .collect(Collectors.joining("; "));
     }
 }

@@ -13,7 +13,12 @@ import java.util.List;
  *     consistent. Such volumes are left to an administrator
  */
 public record ReplicatedVolume(
-        VolumeId id, CollectionName collection, ReplicaPlacement placement, Ttl ttl, List<VolumeReplica> replicas, String conflict) {
+        VolumeId id,
+        CollectionName collection,
+        ReplicaPlacement placement,
+        Ttl ttl,
+        List<VolumeReplica> replicas,
+        String conflict) {
     public ReplicatedVolume {
         replicas = List.copyOf(replicas);
         if (replicas.isEmpty()) throw new IllegalArgumentException("volume " + id + " has no replicas");

@@ -11,7 +11,8 @@ import java.util.Map;
  * @param id the server's id on the master, usually {@code host:port}
  * @param slots slots by disk type
  */
-public record StorageServer(String id, ServerAddress address, String dataCenter, String rack, Map<DiskType, Slots> slots)
+public record StorageServer(
+        String id, ServerAddress address, String dataCenter, String rack, Map<DiskType, Slots> slots)
         implements ServerPlace {
     public StorageServer {
         slots = Map.copyOf(slots);

@@ -13,8 +13,15 @@ import dev.kelpfs.core.DiskType;
  * @param tiered whether its data is in a remote tier
  */
 public record VolumeReplica(
-        StorageServer server, DiskType diskType, long bytes, long files, long deleted, boolean readOnly, int revision,
-        long modifiedEpochSeconds, boolean tiered) {
+        StorageServer server,
+        DiskType diskType,
+        long bytes,
+        long files,
+        long deleted,
+        boolean readOnly,
+        int revision,
+        long modifiedEpochSeconds,
+        boolean tiered) {
     public long liveFiles() {
         return Math.max(0, files - deleted);
     }

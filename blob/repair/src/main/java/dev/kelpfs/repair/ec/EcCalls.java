@@ -43,30 +43,53 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     }
 
     /** Runs a cancellable call that transfers or generates a lot of data. */
-    private <A> A callLong(String what, ServerAddress server, Function<VolumeServerBlockingStub, A> call) throws StepFailedException {
+    private <A> A callLong(String what, ServerAddress server, Function<VolumeServerBlockingStub, A> call)
+            throws StepFailedException {
         return context.cancellation().during(() -> servers().invoke(what, server, VolumeServers.LONG_TIMEOUT, call));
     }
 
     private static List<Integer> shardIds(int bits) {
         List<Integer> shardIds = new ArrayList<>();
-        for (int remaining = bits; remaining != 0; remaining &= remaining - 1) shardIds.add(Integer.numberOfTrailingZeros(remaining));
+        for (int remaining = bits; remaining != 0; remaining &= remaining - 1)
+            shardIds.add(Integer.numberOfTrailingZeros(remaining));
         return shardIds;
     }
 
     void markReadOnly(ServerAddress server) throws StepFailedException {
-        servers().invoke("mark volume " + id + " read-only", server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMarkReadonly(
-                VolumeMarkReadonlyRequest.newBuilder().setVolumeId(id.bits()).setPersist(true).build()));
+        servers()
+                .invoke(
+                        "mark volume " + id + " read-only",
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
+                                .setVolumeId(id.bits())
+                                .setPersist(true)
+                                .build()));
     }
 
     /** Makes a volume read-only while still allowing deletions. */
     void markDeletable(ServerAddress server) throws StepFailedException {
-        servers().invoke("mark volume " + id + " read-only", server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMarkReadonly(
-                VolumeMarkReadonlyRequest.newBuilder().setVolumeId(id.bits()).setPersist(true).setCanDelete(true).build()));
+        servers()
+                .invoke(
+                        "mark volume " + id + " read-only",
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
+                                .setVolumeId(id.bits())
+                                .setPersist(true)
+                                .setCanDelete(true)
+                                .build()));
     }
 
     void markWritable(ServerAddress server) throws StepFailedException {
-        servers().invoke("mark volume " + id + " writable", server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMarkWritable(
-                VolumeMarkWritableRequest.newBuilder().setVolumeId(id.bits()).build()));
+        servers()
+                .invoke(
+                        "mark volume " + id + " writable",
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeMarkWritable(VolumeMarkWritableRequest.newBuilder()
+                                .setVolumeId(id.bits())
+                                .build()));
     }
 
     /** Generates all shards of a regular volume on its server. */
@@ -78,33 +101,59 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
             });
             return;
         }
-        callLong("encode volume " + id, server, stub -> stub.volumeEcShardsGenerate(
-                VolumeEcShardsGenerateRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text()).build()));
+        callLong(
+                "encode volume " + id,
+                server,
+                stub -> stub.volumeEcShardsGenerate(VolumeEcShardsGenerateRequest.newBuilder()
+                        .setVolumeId(id.bits())
+                        .setCollection(collection.text())
+                        .build()));
     }
 
     /** Copies shards from one server to another, along with the index and the volume's other files. */
     void copy(ServerAddress from, ServerAddress to, int shards) throws StepFailedException {
-        callLong("copy shards " + shardIds(shards) + " of volume " + id + " from " + from, to,
-                stub -> stub.volumeEcShardsCopy(copyRequest(from).addAllShardIds(shardIds(shards)).setCopyEcxFile(true).setCopyEcjFile(true)
-                        .setCopyVifFile(true).setCopyEcsumFile(true).build()));
+        callLong(
+                "copy shards " + shardIds(shards) + " of volume " + id + " from " + from,
+                to,
+                stub -> stub.volumeEcShardsCopy(copyRequest(from)
+                        .addAllShardIds(shardIds(shards))
+                        .setCopyEcxFile(true)
+                        .setCopyEcjFile(true)
+                        .setCopyVifFile(true)
+                        .setCopyEcsumFile(true)
+                        .build()));
     }
 
     /** Copies the deletion journal to another server, which merges it into its own. */
     void copyJournal(ServerAddress from, ServerAddress to) throws StepFailedException {
-        servers().invoke("copy the deletion journal of volume " + id + " from " + from, to, VolumeServers.SHORT_TIMEOUT,
-                stub -> stub.volumeEcShardsCopy(copyRequest(from).setCopyEcjFile(true).build()));
+        servers()
+                .invoke(
+                        "copy the deletion journal of volume " + id + " from " + from,
+                        to,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeEcShardsCopy(
+                                copyRequest(from).setCopyEcjFile(true).build()));
     }
 
     private VolumeEcShardsCopyRequest.Builder copyRequest(ServerAddress from) {
         return VolumeEcShardsCopyRequest.newBuilder()
-                .setVolumeId(id.bits()).setCollection(collection.text()).setSourceDataNode(from.toString())
+                .setVolumeId(id.bits())
+                .setCollection(collection.text())
+                .setSourceDataNode(from.toString())
                 .setIoBytePerSecond(context.bytesPerSecond());
     }
 
     void mountShards(ServerAddress server, int shards) throws StepFailedException {
-        servers().invoke("mount shards " + shardIds(shards) + " of volume " + id, server, VolumeServers.SHORT_TIMEOUT,
-                stub -> stub.volumeEcShardsMount(VolumeEcShardsMountRequest.newBuilder()
-                        .setVolumeId(id.bits()).setCollection(collection.text()).addAllShardIds(shardIds(shards)).build()));
+        servers()
+                .invoke(
+                        "mount shards " + shardIds(shards) + " of volume " + id,
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeEcShardsMount(VolumeEcShardsMountRequest.newBuilder()
+                                .setVolumeId(id.bits())
+                                .setCollection(collection.text())
+                                .addAllShardIds(shardIds(shards))
+                                .build()));
     }
 
     /**
@@ -128,7 +177,12 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     private int mountAvailable(ServerAddress server, VolumeEcShardsMountRequest.Builder request) {
         request.setVolumeId(id.bits()).setCollection(collection.text());
         try {
-            servers().invoke("mount shards of volume " + id, server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeEcShardsMount(request.build()));
+            servers()
+                    .invoke(
+                            "mount shards of volume " + id,
+                            server,
+                            VolumeServers.SHORT_TIMEOUT,
+                            stub -> stub.volumeEcShardsMount(request.build()));
         } catch (StepFailedException partial) {
             // The server reports an error for shards it lacks, but still mounts the rest.
             if (partial.isUnreachable()) return 0;
@@ -143,9 +197,15 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     /** Returns the shards that a server reports serving, excluding empty ones. */
     int mounted(ServerAddress server) throws StepFailedException {
         int bits = 0;
-        VolumeEcShardsInfoRequest request = VolumeEcShardsInfoRequest.newBuilder().setVolumeId(id.bits()).build();
-        List<EcShardInfo> found = servers().invoke("list the shards of volume " + id, server, VolumeServers.SHORT_TIMEOUT,
-                stub -> stub.volumeEcShardsInfo(request)).getEcShardInfosList();
+        VolumeEcShardsInfoRequest request =
+                VolumeEcShardsInfoRequest.newBuilder().setVolumeId(id.bits()).build();
+        List<EcShardInfo> found = servers()
+                .invoke(
+                        "list the shards of volume " + id,
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeEcShardsInfo(request))
+                .getEcShardInfosList();
         for (EcShardInfo shard : found) {
             if (shard.getSize() > 0) bits |= 1 << shard.getShardId();
         }
@@ -154,31 +214,57 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
 
     void unmountShards(ServerAddress server, int shards) throws StepFailedException {
         context.requireLock();
-        servers().invoke("unmount shards " + shardIds(shards) + " of volume " + id, server, VolumeServers.SHORT_TIMEOUT,
-                stub -> stub.volumeEcShardsUnmount(VolumeEcShardsUnmountRequest.newBuilder()
-                        .setVolumeId(id.bits()).addAllShardIds(shardIds(shards)).build()));
+        servers()
+                .invoke(
+                        "unmount shards " + shardIds(shards) + " of volume " + id,
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeEcShardsUnmount(VolumeEcShardsUnmountRequest.newBuilder()
+                                .setVolumeId(id.bits())
+                                .addAllShardIds(shardIds(shards))
+                                .build()));
     }
 
     /** Unmounts shards and deletes their files. */
     void deleteShards(ServerAddress server, int shards) throws StepFailedException {
         unmountShards(server, shards);
-        servers().invoke("delete shards " + shardIds(shards) + " of volume " + id, server, VolumeServers.SHORT_TIMEOUT,
-                stub -> stub.volumeEcShardsDelete(VolumeEcShardsDeleteRequest.newBuilder()
-                        .setVolumeId(id.bits()).setCollection(collection.text()).addAllShardIds(shardIds(shards)).build()));
+        servers()
+                .invoke(
+                        "delete shards " + shardIds(shards) + " of volume " + id,
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeEcShardsDelete(VolumeEcShardsDeleteRequest.newBuilder()
+                                .setVolumeId(id.bits())
+                                .setCollection(collection.text())
+                                .addAllShardIds(shardIds(shards))
+                                .build()));
     }
 
     /** Deletes all shards encoded before the given time. */
     void deleteOlderShards(ServerAddress server, long encodeEpochNanos) throws StepFailedException {
         context.requireLock();
-        servers().invoke("delete the stale shards of volume " + id, server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeEcShardsDelete(
-                VolumeEcShardsDeleteRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text())
-                        .setFullTeardown(true).setEncodeTsNs(encodeEpochNanos).build()));
+        servers()
+                .invoke(
+                        "delete the stale shards of volume " + id,
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeEcShardsDelete(VolumeEcShardsDeleteRequest.newBuilder()
+                                .setVolumeId(id.bits())
+                                .setCollection(collection.text())
+                                .setFullTeardown(true)
+                                .setEncodeTsNs(encodeEpochNanos)
+                                .build()));
     }
 
     /** Rebuilds the shards that a server lacks from those it has. */
     void rebuild(ServerAddress server) throws StepFailedException {
-        callLong("rebuild shards of volume " + id, server, stub -> stub.volumeEcShardsRebuild(
-                VolumeEcShardsRebuildRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text()).build()));
+        callLong(
+                "rebuild shards of volume " + id,
+                server,
+                stub -> stub.volumeEcShardsRebuild(VolumeEcShardsRebuildRequest.newBuilder()
+                        .setVolumeId(id.bits())
+                        .setCollection(collection.text())
+                        .build()));
     }
 
     /**
@@ -188,29 +274,48 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
      * @return false if all files had been deleted, so no volume was created
      */
     boolean decode(ServerAddress server) throws StepFailedException {
-        VolumeEcShardsToVolumeRequest request =
-                VolumeEcShardsToVolumeRequest.newBuilder().setVolumeId(id.bits()).setCollection(collection.text()).build();
+        VolumeEcShardsToVolumeRequest request = VolumeEcShardsToVolumeRequest.newBuilder()
+                .setVolumeId(id.bits())
+                .setCollection(collection.text())
+                .build();
         try {
             callLong("decode volume " + id, server, stub -> stub.volumeEcShardsToVolume(request));
         } catch (StepFailedException failed) {
             if (ErrorCode.of(failed) == ErrorCode.VOLUME_EMPTY) return false;
             throw failed;
         }
-        servers().invoke("mount volume " + id, server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMount(
-                VolumeMountRequest.newBuilder().setVolumeId(id.bits()).build()));
+        servers()
+                .invoke(
+                        "mount volume " + id,
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeMount(VolumeMountRequest.newBuilder()
+                                .setVolumeId(id.bits())
+                                .build()));
         markDeletable(server);
         return true;
     }
 
     /** Reads every file from the shards, wherever they are stored. */
     ScrubEcVolumeResponse readAll(ServerAddress server) throws StepFailedException {
-        return callLong("read all files in the shards of volume " + id, server, stub -> stub.scrubEcVolume(
-                ScrubEcVolumeRequest.newBuilder().addVolumeIds(id.bits()).setMode(VolumeScrubMode.FULL).build()));
+        return callLong(
+                "read all files in the shards of volume " + id,
+                server,
+                stub -> stub.scrubEcVolume(ScrubEcVolumeRequest.newBuilder()
+                        .addVolumeIds(id.bits())
+                        .setMode(VolumeScrubMode.FULL)
+                        .build()));
     }
 
     void deleteReplica(ServerAddress server) throws StepFailedException {
         context.requireLock();
-        servers().invoke("delete volume " + id, server, VolumeServers.LONG_TIMEOUT, stub -> stub.volumeDelete(
-                VolumeDeleteRequest.newBuilder().setVolumeId(id.bits()).build()));
+        servers()
+                .invoke(
+                        "delete volume " + id,
+                        server,
+                        VolumeServers.LONG_TIMEOUT,
+                        stub -> stub.volumeDelete(VolumeDeleteRequest.newBuilder()
+                                .setVolumeId(id.bits())
+                                .build()));
     }
 }

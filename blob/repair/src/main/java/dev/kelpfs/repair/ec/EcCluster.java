@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
  * @param plain replicas of regular volumes, by id; such a volume may also have shards
  * @param ecVolumes erasure-coded volumes, by id
  */
-public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainReplica>> plain, Map<VolumeId, VolumeShards> ecVolumes) {
+public record EcCluster(
+        List<EcServer> servers, Map<VolumeId, List<PlainReplica>> plain, Map<VolumeId, VolumeShards> ecVolumes) {
     /** A replica of a regular volume. */
     public record PlainReplica(ServerAddress server, VolumeInformationMessage volume) {}
 
@@ -53,15 +54,19 @@ public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainReplica>
                     long shards = 0;
                     long free = 0;
                     for (DiskInfo disk : node.getDiskInfosMap().values()) {
-                        long diskShards = disk.getEcShardInfosList().stream().mapToLong(info -> Integer.bitCount(info.getEcIndexBits())).sum();
+                        long diskShards = disk.getEcShardInfosList().stream()
+                                .mapToLong(info -> Integer.bitCount(info.getEcIndexBits()))
+                                .sum();
                         long slots = disk.getMaxVolumeCount() - disk.getVolumeCount();
                         free += Math.max(0, slots * SHARDS_PER_SLOT - diskShards);
                         shards += diskShards;
                         for (VolumeInformationMessage volume : disk.getVolumeInfosList()) {
-                            plain.computeIfAbsent(new VolumeId(volume.getId()), _ -> new ArrayList<>()).add(new PlainReplica(address, volume));
+                            plain.computeIfAbsent(new VolumeId(volume.getId()), _ -> new ArrayList<>())
+                                    .add(new PlainReplica(address, volume));
                         }
                         for (VolumeEcShardInformationMessage volume : disk.getEcShardInfosList()) {
-                            shardsOf.computeIfAbsent(new VolumeId(volume.getId()), _ -> new ArrayList<>()).add(new Found(address, volume));
+                            shardsOf.computeIfAbsent(new VolumeId(volume.getId()), _ -> new ArrayList<>())
+                                    .add(new Found(address, volume));
                         }
                     }
                     servers.add(new EcServer(address, center.getId(), rack.getId(), shards, free));
@@ -71,14 +76,19 @@ public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainReplica>
         Map<VolumeId, VolumeShards> ecVolumes = new TreeMap<>();
         shardsOf.forEach((id, found) -> ecVolumes.put(id, ecVolumes(id, found)));
         Map<VolumeId, ShardRatio> known = ratios.of(ecVolumes.values().stream()
-                .map(volume -> new ShardRatios.Run(volume.id(), volume.encodeEpochNanos(), volume.shards().keySet())).toList());
+                .map(volume -> new ShardRatios.Run(
+                        volume.id(), volume.encodeEpochNanos(), volume.shards().keySet()))
+                .toList());
         known.forEach((id, ratio) -> ecVolumes.computeIfPresent(id, (_, volume) -> volume.withRatio(ratio)));
         return new EcCluster(List.copyOf(servers), plain, ecVolumes);
     }
 
     /** Returns the volumes that have enough shards to be read. */
     public Set<VolumeId> readable() {
-        return ecVolumes.values().stream().filter(VolumeShards::isReadable).map(VolumeShards::id).collect(Collectors.toSet());
+        return ecVolumes.values().stream()
+                .filter(VolumeShards::isReadable)
+                .map(VolumeShards::id)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -87,12 +97,18 @@ public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainReplica>
      */
     public boolean areShardsNewer(VolumeId id) {
         VolumeShards volume = ecVolumes.get(id);
-        return volume != null && plain.getOrDefault(id, List.of()).stream()
-                .allMatch(replica -> TimeUnit.SECONDS.toNanos(replica.volume().getModifiedAtSecond()) < volume.encodeEpochNanos());
+        return volume != null
+                && plain.getOrDefault(id, List.of()).stream()
+                        .allMatch(replica ->
+                                TimeUnit.SECONDS.toNanos(replica.volume().getModifiedAtSecond())
+                                        < volume.encodeEpochNanos());
     }
 
     private static VolumeShards ecVolumes(VolumeId id, List<Found> found) {
-        long newest = found.stream().mapToLong(shards -> shards.info.getEncodeTsNs()).max().orElse(0);
+        long newest = found.stream()
+                .mapToLong(shards -> shards.info.getEncodeTsNs())
+                .max()
+                .orElse(0);
         Map<ServerAddress, Integer> shards = new HashMap<>();
         Set<ServerAddress> outdated = new HashSet<>();
         for (Found some : found) {
@@ -103,6 +119,11 @@ public record EcCluster(List<EcServer> servers, Map<VolumeId, List<PlainReplica>
             else outdated.add(some.server);
         }
         return new VolumeShards(
-                id, new CollectionName(found.getFirst().info.getCollection()), ShardRatio.DEFAULT, newest, shards, outdated);
+                id,
+                new CollectionName(found.getFirst().info.getCollection()),
+                ShardRatio.DEFAULT,
+                newest,
+                shards,
+                outdated);
     }
 }

@@ -19,8 +19,14 @@ import java.util.random.RandomGenerator;
  * @param cancellation cancels copying, encoding and rebuilding
  */
 public record EcContext(
-        RpcChannels channels, RandomGenerator random, Master master, BooleanSupplier mayContinue, Sleeper sleeper, Consumer<String> progress,
-        long bytesPerSecond, Cancellation cancellation) {
+        RpcChannels channels,
+        RandomGenerator random,
+        Master master,
+        BooleanSupplier mayContinue,
+        Sleeper sleeper,
+        Consumer<String> progress,
+        long bytesPerSecond,
+        Cancellation cancellation) {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
     private static final int MAX_POLLS = 60;
     private static final int INITIAL_BACKOFF_MILLIS = 10;
@@ -28,7 +34,12 @@ public record EcContext(
 
     /** Creates a context without cancellation that uses the servers' own rate limits. */
     public EcContext(
-            RpcChannels channels, RandomGenerator random, Master master, BooleanSupplier mayContinue, Sleeper sleeper, Consumer<String> progress) {
+            RpcChannels channels,
+            RandomGenerator random,
+            Master master,
+            BooleanSupplier mayContinue,
+            Sleeper sleeper,
+            Consumer<String> progress) {
         this(channels, random, master, mayContinue, sleeper, progress, 0, new Cancellation());
     }
 
@@ -44,7 +55,8 @@ public record EcContext(
 
     /** Throws if the admin lock may have been lost. */
     void requireLock() throws StepFailedException {
-        if (!mayContinue.getAsBoolean()) throw new StepFailedException("admin lock lost; no further steps were started. Run the command again");
+        if (!mayContinue.getAsBoolean())
+            throw new StepFailedException("admin lock lost; no further steps were started. Run the command again");
     }
 
     /**

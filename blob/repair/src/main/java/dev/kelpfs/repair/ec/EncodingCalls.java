@@ -26,7 +26,9 @@ record EncodingCalls(RpcChannels channels) {
     /** Returns the volumes that a server has shards of, or empty for a SeaweedFS server. */
     Optional<List<EncodedVolume>> list(ServerAddress server) throws StepFailedException {
         try {
-            return Optional.of(stub(server, LIST_TIMEOUT).list(EncodingsRequest.getDefaultInstance()).getVolumesList());
+            return Optional.of(stub(server, LIST_TIMEOUT)
+                    .list(EncodingsRequest.getDefaultInstance())
+                    .getVolumesList());
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
             throw failed("list the ratios of its erasure-coded volumes", server, failed);
@@ -34,12 +36,17 @@ record EncodingCalls(RpcChannels channels) {
     }
 
     /** Generates all shards of a regular volume on its server. */
-    void encode(ServerAddress server, VolumeId volume, CollectionName collection, ShardRatio ratio) throws StepFailedException {
+    void encode(ServerAddress server, VolumeId volume, CollectionName collection, ShardRatio ratio)
+            throws StepFailedException {
         try {
             new VolumeServers(channels).requireResponse(server);
-            stub(server, VolumeServers.LONG_TIMEOUT).encode(EncodeRequest.newBuilder()
-                    .setVolumeId(volume.bits()).setCollection(collection.text())
-                    .setDataShards(ratio.data()).setParityShards(ratio.parity()).build());
+            stub(server, VolumeServers.LONG_TIMEOUT)
+                    .encode(EncodeRequest.newBuilder()
+                            .setVolumeId(volume.bits())
+                            .setCollection(collection.text())
+                            .setDataShards(ratio.data())
+                            .setParityShards(ratio.parity())
+                            .build());
         } catch (StatusRuntimeException failed) {
             throw failed("encode volume " + volume + " with ratio " + ratio, server, failed);
         }
@@ -51,6 +58,7 @@ record EncodingCalls(RpcChannels channels) {
     }
 
     private static StepFailedException failed(String what, ServerAddress server, StatusRuntimeException failed) {
-        return new StepFailedException(server + " failed to " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+        return new StepFailedException(
+                server + " failed to " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
     }
 }

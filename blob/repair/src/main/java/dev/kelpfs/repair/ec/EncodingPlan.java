@@ -23,7 +23,8 @@ import java.util.Set;
  * @param before the fault tolerance of the replicas
  * @param after the fault tolerance of the shards
  */
-public record EncodingPlan(ServerAddress source, List<Move> moves, VolumeShards result, FaultTolerance before, FaultTolerance after) {
+public record EncodingPlan(
+        ServerAddress source, List<Move> moves, VolumeShards result, FaultTolerance before, FaultTolerance after) {
     /**
      * Plans the encoding of a volume.
      *
@@ -32,20 +33,27 @@ public record EncodingPlan(ServerAddress source, List<Move> moves, VolumeShards 
     public static EncodingPlan of(EcCluster cluster, VolumeId id, ShardRatio ratio) {
         List<PlainReplica> replicas = Objects.requireNonNull(cluster.plain().get(id));
         List<EcServer> holders = cluster.servers().stream()
-                .filter(server -> replicas.stream().anyMatch(replica -> replica.server().equals(server.address()))).toList();
-        ServerAddress source = holders.stream().max(Comparator.comparingLong(EcServer::freeShards)).orElseThrow().address();
+                .filter(server ->
+                        replicas.stream().anyMatch(replica -> replica.server().equals(server.address())))
+                .toList();
+        ServerAddress source = holders.stream()
+                .max(Comparator.comparingLong(EcServer::freeShards))
+                .orElseThrow()
+                .address();
         VolumeInformationMessage volume = replicas.getFirst().volume();
         VolumeShards result = new VolumeShards(
                 id, new CollectionName(volume.getCollection()), ratio, 0, Map.of(source, ratio.allBits()), Set.of());
         List<Move> moves = ShardPlacement.moves(result, cluster.servers());
         for (Move move : moves) result = result.after(move);
-        FaultTolerance before = FaultTolerance.ofReplicas(holders, ReplicaPlacement.fromByte((byte) volume.getReplicaPlacement()));
+        FaultTolerance before =
+                FaultTolerance.ofReplicas(holders, ReplicaPlacement.fromByte((byte) volume.getReplicaPlacement()));
         return new EncodingPlan(source, moves, result, before, FaultTolerance.ofShards(result, cluster.servers()));
     }
 
     /** Returns a one-line description for administrators. */
     @Override
     public String toString() {
-        return result + ": " + result.ratio() + " shards on " + result.shards().size() + " servers, encoded on " + source + "; shards tolerate the loss of " + after + ", replicas the loss of " + before;
+        return result + ": " + result.ratio() + " shards on " + result.shards().size() + " servers, encoded on "
+                + source + "; shards tolerate the loss of " + after + ", replicas the loss of " + before;
     }
 }

@@ -22,7 +22,8 @@ public record EncodingPolicy(Function<String, Optional<ShardRatio>> ratios, doub
         if (!(fullPercent >= 0 && fullPercent <= PERCENT)) {
             throw new IllegalArgumentException("full percentage must be between 0 and 100, got " + fullPercent);
         }
-        if (quietFor.isNegative()) throw new IllegalArgumentException("quiet period must not be negative, got " + quietFor);
+        if (quietFor.isNegative())
+            throw new IllegalArgumentException("quiet period must not be negative, got " + quietFor);
     }
 
     /**
@@ -31,8 +32,10 @@ public record EncodingPolicy(Function<String, Optional<ShardRatio>> ratios, doub
      * @param sizeLimitBytes the volume size limit
      */
     public Optional<ShardRatio> ratio(List<PlainReplica> replicas, long sizeLimitBytes, long nowEpochSeconds) {
-        boolean isDue = replicas.stream().map(PlainReplica::volume).allMatch(replica ->
-                replica.getTtl() == 0 && replica.getRemoteStorageName().isEmpty()
+        boolean isDue = replicas.stream()
+                .map(PlainReplica::volume)
+                .allMatch(replica -> replica.getTtl() == 0
+                        && replica.getRemoteStorageName().isEmpty()
                         && replica.getFileCount() > replica.getDeleteCount()
                         && replica.getSize() >= sizeLimitBytes / PERCENT * fullPercent
                         && nowEpochSeconds - replica.getModifiedAtSecond() >= quietFor.toSeconds());

@@ -22,7 +22,8 @@ public record FaultTolerance(int servers, int racks, int dataCenters) {
     static FaultTolerance ofReplicas(Collection<EcServer> holders, ReplicaPlacement placement) {
         return new FaultTolerance(
                 Math.max(groups(holders, EcServer::toString), placement.replicaCount()) - 1,
-                Math.max(groups(holders, EcServer::rackName) - 1, placement.otherRacks() + placement.otherDataCenters()),
+                Math.max(
+                        groups(holders, EcServer::rackName) - 1, placement.otherRacks() + placement.otherDataCenters()),
                 Math.max(groups(holders, EcServer::dataCenter) - 1, placement.otherDataCenters()));
     }
 
@@ -35,13 +36,16 @@ public record FaultTolerance(int servers, int racks, int dataCenters) {
      */
     static FaultTolerance ofShards(VolumeShards volume, Collection<EcServer> servers) {
         return new FaultTolerance(
-                toleratedFailures(volume, servers, EcServer::toString), toleratedFailures(volume, servers, EcServer::rackName),
+                toleratedFailures(volume, servers, EcServer::toString),
+                toleratedFailures(volume, servers, EcServer::rackName),
                 toleratedFailures(volume, servers, EcServer::dataCenter));
     }
 
-    private static int toleratedFailures(VolumeShards volume, Collection<EcServer> servers, Function<EcServer, String> group) {
+    private static int toleratedFailures(
+            VolumeShards volume, Collection<EcServer> servers, Function<EcServer, String> group) {
         Map<String, Integer> shards = new HashMap<>();
-        for (EcServer server : servers) shards.merge(group.apply(server), Integer.bitCount(volume.on(server.address())), Integer::sum);
+        for (EcServer server : servers)
+            shards.merge(group.apply(server), Integer.bitCount(volume.on(server.address())), Integer::sum);
         List<Integer> largestFirst = new ArrayList<>(shards.values());
         largestFirst.sort(Collections.reverseOrder());
         int spare = volume.ratio().parity() - Integer.bitCount(volume.missing());

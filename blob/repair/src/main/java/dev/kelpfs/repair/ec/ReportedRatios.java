@@ -55,14 +55,16 @@ public final class ReportedRatios implements ShardRatios {
             Optional<List<EncodedVolume>> volumes = calls.list(holder);
             if (volumes.isPresent()) {
                 for (EncodedVolume volume : volumes.get()) {
-                    known.put(new Key(new VolumeId(volume.getVolumeId()), volume.getEncodeEpochNanos()),
+                    known.put(
+                            new Key(new VolumeId(volume.getVolumeId()), volume.getEncodeEpochNanos()),
                             new ShardRatio(volume.getDataShards(), volume.getParityShards()));
                 }
                 return;
             }
             // SeaweedFS servers support only the default ratio.
             for (Run run : runs) {
-                if (run.holders().contains(holder)) known.put(new Key(run.volume(), run.encodeEpochNanos()), ShardRatio.DEFAULT);
+                if (run.holders().contains(holder))
+                    known.put(new Key(run.volume(), run.encodeEpochNanos()), ShardRatio.DEFAULT);
             }
         } catch (StepFailedException unreachable) {
             LOG.debug("{}", unreachable.getMessage());

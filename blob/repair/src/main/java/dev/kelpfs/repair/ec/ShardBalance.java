@@ -31,7 +31,8 @@ public final class ShardBalance {
      * @param outdated servers whose shards from an earlier encoding are deleted
      * @param surplus duplicate shards to delete, as a bit mask per server
      */
-    public record Steps(VolumeShards volume, List<ServerAddress> outdated, Map<ServerAddress, Integer> surplus, List<Move> moves) {
+    public record Steps(
+            VolumeShards volume, List<ServerAddress> outdated, Map<ServerAddress, Integer> surplus, List<Move> moves) {
         boolean isEmpty() {
             return outdated.isEmpty() && surplus.isEmpty() && moves.isEmpty();
         }
@@ -48,8 +49,10 @@ public final class ShardBalance {
         public List<String> describe() {
             List<String> lines = new ArrayList<>();
             outdated.forEach(server -> lines.add(volume + ": delete stale shards from " + server));
-            surplus.forEach((server, bits) -> lines.add(volume + ": delete " + Integer.bitCount(bits) + " duplicate shards from " + server));
-            moves.forEach(move -> lines.add(volume + ": move shard " + move.shard() + " from " + move.from() + " to " + move.to()));
+            surplus.forEach((server, bits) ->
+                    lines.add(volume + ": delete " + Integer.bitCount(bits) + " duplicate shards from " + server));
+            moves.forEach(move ->
+                    lines.add(volume + ": move shard " + move.shard() + " from " + move.from() + " to " + move.to()));
             return lines;
         }
     }
@@ -80,7 +83,9 @@ public final class ShardBalance {
             servers.computeIfPresent(extra.getKey(), (_, server) -> server.with(-Integer.bitCount(extra.getValue())));
         }
         List<Move> moves = new ArrayList<>();
-        List<ServerAddress> outdated = volume.outdated().stream().sorted(Comparator.comparing(ServerAddress::toString)).toList();
+        List<ServerAddress> outdated = volume.outdated().stream()
+                .sorted(Comparator.comparing(ServerAddress::toString))
+                .toList();
         Steps plan = new Steps(volume, outdated, surplus, moves);
         steps.put(volume, plan);
         after.put(volume, deduplicated);
@@ -101,9 +106,11 @@ public final class ShardBalance {
         for (int shard = 0; shard < Integer.SIZE; shard++) {
             int bit = 1 << shard;
             VolumeShards known = now;
-            List<ServerAddress> holders = known.shards().keySet().stream().filter(server -> (known.on(server) & bit) != 0)
+            List<ServerAddress> holders = known.shards().keySet().stream()
+                    .filter(server -> (known.on(server) & bit) != 0)
                     .sorted(Comparator.<ServerAddress>comparingInt(server -> Integer.bitCount(known.on(server)))
-                            .thenComparing(ServerAddress::toString)).toList();
+                            .thenComparing(ServerAddress::toString))
+                    .toList();
             for (ServerAddress extra : holders.stream().skip(1).toList()) {
                 surplus.merge(extra, bit, (one, more) -> one | more);
                 now = now.with(extra, now.on(extra) & ~bit);
@@ -115,7 +122,8 @@ public final class ShardBalance {
     /** Moves one shard from a fuller server to an emptier one, provided that its volume's spread does not get worse. */
     private boolean moveToEmptierServer() {
         List<EcServer> byUsage = servers.values().stream()
-                .sorted(Comparator.comparingDouble(EcServer::usage).thenComparing(EcServer::toString)).toList();
+                .sorted(Comparator.comparingDouble(EcServer::usage).thenComparing(EcServer::toString))
+                .toList();
         for (EcServer from : byUsage.reversed()) {
             for (EcServer to : byUsage) {
                 if (to.freeShards() < 1 || to.with(1).usage() > from.with(-1).usage()) break;
@@ -133,7 +141,8 @@ public final class ShardBalance {
     private Optional<Move> move(VolumeShards volume, EcServer from, EcServer to) {
         int sourceShards = volume.on(from.address());
         int shard = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(sourceShards & ~volume.on(to.address()));
-        boolean allowed = shard >= 0 && Integer.bitCount(volume.on(to.address())) < Integer.bitCount(sourceShards)
+        boolean allowed = shard >= 0
+                && Integer.bitCount(volume.on(to.address())) < Integer.bitCount(sourceShards)
                 && preservesSpread(volume, from, to, EcServer::dataCenter)
                 && preservesSpread(volume, from, to, EcServer::rackName);
         return allowed ? Optional.of(new Move(shard, from.address(), to.address())) : Optional.empty();

@@ -21,7 +21,8 @@ public final class ShardBalancing {
      * @param selected the volumes to check
      * @return the resulting cluster state
      */
-    public EcCluster mountLeftovers(EcCluster cluster, Predicate<VolumeShards> selected) throws StepFailedException, InterruptedException {
+    public EcCluster mountLeftovers(EcCluster cluster, Predicate<VolumeShards> selected)
+            throws StepFailedException, InterruptedException {
         context.requireLock();
         Map<VolumeId, Map<ServerAddress, Integer>> found = new HashMap<>();
         for (VolumeShards volume : cluster.ecVolumes().values()) {
@@ -29,14 +30,19 @@ public final class ShardBalancing {
             EcCalls calls = new EcCalls(context, volume.id(), volume.collection());
             for (ServerAddress holder : volume.shards().keySet()) {
                 int now = calls.mountAll(holder);
-                if ((now & ~volume.on(holder)) != 0) found.computeIfAbsent(volume.id(), _ -> new HashMap<>()).put(holder, now);
+                if ((now & ~volume.on(holder)) != 0)
+                    found.computeIfAbsent(volume.id(), _ -> new HashMap<>()).put(holder, now);
             }
         }
         if (found.isEmpty()) return cluster;
-        return context.await("the remounted shards", now -> found.entrySet().stream().allMatch(volume -> {
-            VolumeShards known = now.ecVolumes().get(volume.getKey());
-            return known != null && volume.getValue().entrySet().stream().allMatch(on -> known.on(on.getKey()) == on.getValue());
-        }));
+        return context.await(
+                "the remounted shards",
+                now -> found.entrySet().stream().allMatch(volume -> {
+                    VolumeShards known = now.ecVolumes().get(volume.getKey());
+                    return known != null
+                            && volume.getValue().entrySet().stream()
+                                    .allMatch(on -> known.on(on.getKey()) == on.getValue());
+                }));
     }
 
     /**
@@ -57,7 +63,9 @@ public final class ShardBalancing {
             context.requireLock();
             requireElsewhere(calls, steps, surplus.getKey(), surplus.getValue());
             calls.deleteShards(surplus.getKey(), surplus.getValue());
-            context.progress().accept(volume + ": deleted " + Integer.bitCount(surplus.getValue()) + " duplicate shards from " + surplus.getKey());
+            context.progress()
+                    .accept(volume + ": deleted " + Integer.bitCount(surplus.getValue()) + " duplicate shards from "
+                            + surplus.getKey());
         }
         new ShardMoves(context, calls).apply(steps.moves());
     }
@@ -74,7 +82,8 @@ public final class ShardBalancing {
             calls.copyJournal(server, other);
         }
         if ((found & shards) != shards) {
-            throw new StepFailedException("not deleting shards of volume " + calls.id() + " from " + server + ": some of them exist on no other server");
+            throw new StepFailedException("not deleting shards of volume " + calls.id() + " from " + server
+                    + ": some of them exist on no other server");
         }
     }
 }

@@ -21,7 +21,8 @@ record ShardMoves(EcContext context, EcCalls calls) {
      */
     void apply(List<Move> moves) throws StepFailedException, InterruptedException {
         Map<Route, Integer> routes = new LinkedHashMap<>();
-        for (Move move : moves) routes.merge(new Route(move.from(), move.to()), 1 << move.shard(), (one, other) -> one | other);
+        for (Move move : moves)
+            routes.merge(new Route(move.from(), move.to()), 1 << move.shard(), (one, other) -> one | other);
         for (Map.Entry<Route, Integer> route : routes.entrySet()) {
             context.requireLock();
             ServerAddress from = route.getKey().from;
@@ -29,7 +30,8 @@ record ShardMoves(EcContext context, EcCalls calls) {
             int shards = route.getValue();
             calls.copy(from, to, shards);
             calls.mountShards(to, shards);
-            if ((calls.mounted(to) & shards) != shards) throw new StepFailedException(to + " is not serving the shards it mounted");
+            if ((calls.mounted(to) & shards) != shards)
+                throw new StepFailedException(to + " is not serving the shards it mounted");
             context.await("the shards of volume " + calls.id() + " on " + to, now -> {
                 VolumeShards known = now.ecVolumes().get(calls.id());
                 return known != null && (known.on(to) & shards) == shards;
@@ -37,7 +39,9 @@ record ShardMoves(EcContext context, EcCalls calls) {
             // The target missed any deletions that arrived during the copy.
             calls.copyJournal(from, to);
             calls.deleteShards(from, shards);
-            context.progress().accept("volume " + calls.id() + ": moved " + Integer.bitCount(shards) + " shards from " + from + " to " + to);
+            context.progress()
+                    .accept("volume " + calls.id() + ": moved " + Integer.bitCount(shards) + " shards from " + from
+                            + " to " + to);
         }
     }
 }

@@ -28,13 +28,16 @@ public final class ShardPlacement {
         List<Move> moves = new ArrayList<>();
         Map<ServerAddress, Integer> missing = new HashMap<>();
         shares.forEach((server, share) -> missing.put(server, share - Integer.bitCount(volume.on(server))));
-        for (ServerAddress from : volume.shards().keySet().stream().sorted(Comparator.comparing(ServerAddress::toString)).toList()) {
+        for (ServerAddress from : volume.shards().keySet().stream()
+                .sorted(Comparator.comparing(ServerAddress::toString))
+                .toList()) {
             int surplus = Integer.bitCount(volume.on(from)) - shares.getOrDefault(from, 0);
             // Move the highest shards first: they are parity shards, which are read only after a loss.
             for (int remaining = volume.on(from); surplus > 0 && remaining != 0; surplus--) {
                 int shard = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(remaining);
                 remaining &= ~(1 << shard);
-                Optional<ServerAddress> to = missing.entrySet().stream().filter(entry -> entry.getValue() > 0)
+                Optional<ServerAddress> to = missing.entrySet().stream()
+                        .filter(entry -> entry.getValue() > 0)
                         .max(Map.Entry.<ServerAddress, Integer>comparingByValue()
                                 .thenComparing(entry -> entry.getKey().toString(), Comparator.reverseOrder()))
                         .map(Map.Entry::getKey);
@@ -77,7 +80,8 @@ public final class ShardPlacement {
         }
 
         Comparator<EcServer> order() {
-            return Comparator.<EcServer, Boolean>comparing(server -> share(server) >= volume.ratio().parity())
+            return Comparator.<EcServer, Boolean>comparing(
+                            server -> share(server) >= volume.ratio().parity())
                     .thenComparing(server -> byDataCenter.getOrDefault(server.dataCenter(), 0))
                     .thenComparing(server -> byRack.getOrDefault(server.rackName(), 0))
                     .thenComparingInt(this::share)

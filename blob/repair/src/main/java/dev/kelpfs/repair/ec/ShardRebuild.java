@@ -61,7 +61,8 @@ public final class ShardRebuild {
         for (EcServer server : cluster.servers()) {
             int found = calls.mountWithoutIndex(server.address()) & ~volume.present();
             if (found == 0) continue;
-            context.progress().accept(volume + ": recovered " + Integer.bitCount(found) + " unserved shards on " + server);
+            context.progress()
+                    .accept(volume + ": recovered " + Integer.bitCount(found) + " unserved shards on " + server);
             volume = volume.with(server.address(), volume.on(server.address()) | found);
         }
         return volume;
@@ -74,7 +75,8 @@ public final class ShardRebuild {
      */
     private static int lowest(int bits, int count) {
         int chosen = 0;
-        for (int remaining = bits; remaining != 0 && Integer.bitCount(chosen) < count; remaining &= remaining - 1) chosen |= Integer.lowestOneBit(remaining);
+        for (int remaining = bits; remaining != 0 && Integer.bitCount(chosen) < count; remaining &= remaining - 1)
+            chosen |= Integer.lowestOneBit(remaining);
         return chosen;
     }
 }

@@ -29,9 +29,12 @@ public final class VolumeDecoding {
         EcCluster cluster = withUnmountedShards(context.master().cluster(), id);
         VolumeShards volume = cluster.ecVolumes().get(id);
         if (volume == null) {
-            throw new StepFailedException(cluster.plain().containsKey(id)
-                    ? "volume " + id + " is not erasure-coded. If an interrupted decode left it read-only, run volume.mark" + " -writable"
-                    : "no erasure-coded volume with id " + id);
+            throw new StepFailedException(
+                    cluster.plain().containsKey(id)
+                            ? "volume " + id
+                                    + " is not erasure-coded. If an interrupted decode left it read-only, run volume.mark"
+                                    + " -writable"
+                            : "no erasure-coded volume with id " + id);
         }
         EcCalls calls = new EcCalls(context, id, volume.collection());
         ShardedVolumeCheck check = new ShardedVolumeCheck(context.channels(), context.random());
@@ -46,16 +49,24 @@ public final class VolumeDecoding {
         } else {
             // An earlier run was interrupted near its end.
             if (plain.size() > 1) {
-                throw new StepFailedException(volume + " has " + plain.size() + " regular replicas in addition to its shards; remove the older ones");
+                throw new StepFailedException(volume + " has " + plain.size()
+                        + " regular replicas in addition to its shards; remove the older ones");
             }
             calls.markDeletable(plain.getFirst().server());
-            check.replayDeletions(id, volume.collection(), volume.shards().keySet(), plain.getFirst().server());
+            check.replayDeletions(
+                    id,
+                    volume.collection(),
+                    volume.shards().keySet(),
+                    plain.getFirst().server());
             for (ServerAddress holder : volume.shards().keySet()) {
-                check.requireAllInReplica(id, volume.collection(), plain.getFirst().server(), holder);
+                check.requireAllInReplica(
+                        id, volume.collection(), plain.getFirst().server(), holder);
             }
         }
-        EcCluster withDecoded = context.await("the decoded volume " + id, now -> now.plain().containsKey(id));
-        ServerAddress target = Objects.requireNonNull(withDecoded.plain().get(id)).getFirst().server();
+        EcCluster withDecoded =
+                context.await("the decoded volume " + id, now -> now.plain().containsKey(id));
+        ServerAddress target =
+                Objects.requireNonNull(withDecoded.plain().get(id)).getFirst().server();
         context.requireLock();
         for (ServerAddress holder : volume.shards().keySet()) calls.unmountShards(holder, EcCalls.ANY_SHARD);
         // From here on, deletions go to the new volume rather than the shards.
@@ -68,16 +79,20 @@ public final class VolumeDecoding {
     }
 
     /** Remounts shards that an interrupted earlier run left unmounted, so that this run can resume. */
-    private EcCluster withUnmountedShards(EcCluster cluster, VolumeId id) throws StepFailedException, InterruptedException {
+    private EcCluster withUnmountedShards(EcCluster cluster, VolumeId id)
+            throws StepFailedException, InterruptedException {
         if (cluster.ecVolumes().containsKey(id) || !cluster.plain().containsKey(id)) return cluster;
-        CollectionName collection = new CollectionName(cluster.plain().get(id).getFirst().volume().getCollection());
+        CollectionName collection =
+                new CollectionName(cluster.plain().get(id).getFirst().volume().getCollection());
         EcCalls calls = new EcCalls(context, id, collection);
         Map<ServerAddress, Integer> found = new HashMap<>();
         for (EcServer server : cluster.servers()) found.put(server.address(), calls.mountAll(server.address()));
         found.values().removeIf(shards -> shards == 0);
         if (found.isEmpty()) return cluster;
-        return context.await("the shards of volume " + id,
-                now -> now.ecVolumes().containsKey(id) && now.ecVolumes().get(id).shards().equals(found));
+        return context.await(
+                "the shards of volume " + id,
+                now -> now.ecVolumes().containsKey(id)
+                        && now.ecVolumes().get(id).shards().equals(found));
     }
 
     /**
@@ -87,7 +102,8 @@ public final class VolumeDecoding {
      */
     private boolean decodeOnOneServer(EcCalls calls, VolumeShards volume) throws StepFailedException {
         if ((volume.missing() & volume.ratio().dataBits()) != 0) {
-            throw new StepFailedException(volume + " is missing data shards; run ec.rebuild -volumeIds=" + volume.id() + " -apply first");
+            throw new StepFailedException(
+                    volume + " is missing data shards; run ec.rebuild -volumeIds=" + volume.id() + " -apply first");
         }
         ServerAddress target = volume.holderOfMost(volume.ratio().dataBits());
         int localShards = volume.on(target);

@@ -37,11 +37,14 @@ public final class VolumeEncoding {
         this.id = id;
         this.ratio = ratio;
         if (!cluster.plain().containsKey(id)) {
-            throw new StepFailedException(cluster.ecVolumes().containsKey(id) ? "volume " + id + " is already erasure-coded"
-                    : "no volume with id " + id + "; run volume.list to list volumes");
+            throw new StepFailedException(
+                    cluster.ecVolumes().containsKey(id)
+                            ? "volume " + id + " is already erasure-coded"
+                            : "no volume with id " + id + "; run volume.list to list volumes");
         }
         this.replicas = cluster.plain().get(id);
-        this.calls = new EcCalls(context, id, new CollectionName(replicas.getFirst().volume().getCollection()));
+        this.calls = new EcCalls(
+                context, id, new CollectionName(replicas.getFirst().volume().getCollection()));
         this.check = new ShardedVolumeCheck(context.channels(), context.random());
     }
 
@@ -56,14 +59,16 @@ public final class VolumeEncoding {
         VolumeShards old = cluster.ecVolumes().get(id);
         if (old != null && old.missing() == 0) {
             // An earlier run was interrupted near its end, or a server holding a replica was down at the time.
-            check.requireAllInShards(id, calls.collection(), addresses(), old.shards().keySet());
+            check.requireAllInShards(
+                    id, calls.collection(), addresses(), old.shards().keySet());
             removeReplicas();
             return;
         }
         if (!ratio.equals(ShardRatio.DEFAULT)) requireCustomRatioSupport();
         if (old != null) {
             for (ServerAddress holder : old.shards().keySet()) {
-                check.requireAllInReplica(id, calls.collection(), replicas.getFirst().server(), holder);
+                check.requireAllInReplica(
+                        id, calls.collection(), replicas.getFirst().server(), holder);
             }
         }
         EncodingPlan plan = EncodingPlan.of(cluster, id, ratio);
@@ -102,7 +107,8 @@ public final class VolumeEncoding {
         EncodingCalls encodings = new EncodingCalls(context.channels());
         for (EcServer server : cluster.servers()) {
             if (encodings.list(server.address()).isPresent()) continue;
-            throw new StepFailedException(server + " is not a Kelp server and supports only the " + ShardRatio.DEFAULT + " ratio; replace it, or use that ratio for volume " + id);
+            throw new StepFailedException(server + " is not a Kelp server and supports only the " + ShardRatio.DEFAULT
+                    + " ratio; replace it, or use that ratio for volume " + id);
         }
     }
 
@@ -113,21 +119,29 @@ public final class VolumeEncoding {
         if (reconciler.reconcile(id, addresses, ReplicaReconciler.Mode.COMPARE).equal()) return;
         // Missing files cannot be written to a read-only volume.
         for (ServerAddress replica : addresses) calls.markWritable(replica);
-        context.progress().accept(reconciler.reconcile(id, addresses, ReplicaReconciler.Mode.UNITE).text());
+        context.progress()
+                .accept(reconciler
+                        .reconcile(id, addresses, ReplicaReconciler.Mode.UNITE)
+                        .text());
         for (ServerAddress replica : addresses) calls.markReadOnly(replica);
         ReplicaReconciler.Result now = reconciler.reconcile(id, addresses, ReplicaReconciler.Mode.COMPARE);
-        if (!now.equal()) throw new StepFailedException(now.text() + "; nothing was encoded. Retry when the volume is not being written to");
+        if (!now.equal())
+            throw new StepFailedException(
+                    now.text() + "; nothing was encoded. Retry when the volume is not being written to");
     }
 
     private void encode(EncodingPlan plan) throws StepFailedException, InterruptedException {
         context.requireLock();
         calls.encode(plan.source(), ratio);
         context.progress().accept("volume " + id + ": generated shards on " + plan.source());
-        int localShards = ratio.allBits() & ~plan.moves().stream().mapToInt(move -> 1 << move.shard()).sum();
+        int localShards = ratio.allBits()
+                & ~plan.moves().stream().mapToInt(move -> 1 << move.shard()).sum();
         if (localShards != 0) calls.mountShards(plan.source(), localShards);
         new ShardMoves(context, calls).apply(plan.moves());
-        context.await("all mounted shards of volume " + id,
-                now -> now.ecVolumes().containsKey(id) && now.ecVolumes().get(id).missing() == 0);
+        context.await(
+                "all mounted shards of volume " + id,
+                now -> now.ecVolumes().containsKey(id)
+                        && now.ecVolumes().get(id).missing() == 0);
     }
 
     /**
@@ -136,15 +150,21 @@ public final class VolumeEncoding {
      * @throws StepFailedException if a file is missing or corrupt, in which case the replicas are kept
      */
     private void verifyShards(ServerAddress source) throws StepFailedException {
-        long files = new VolumeDigests(context.channels(), context.random()).of(id, source).files();
+        long files = new VolumeDigests(context.channels(), context.random())
+                .of(id, source)
+                .files();
         VolumeShards volume = context.master().cluster().ecVolumes().get(id);
         if (volume == null) throw new StepFailedException("the master no longer lists the shards of volume " + id);
         // Prefer a server that had no replica: it has only copied files, so this also verifies the copied index.
         ServerAddress reader = volume.shards().keySet().stream()
-                .filter(server -> replicas.stream().noneMatch(replica -> replica.server().equals(server))).findFirst().orElse(source);
+                .filter(server ->
+                        replicas.stream().noneMatch(replica -> replica.server().equals(server)))
+                .findFirst()
+                .orElse(source);
         ScrubEcVolumeResponse found = calls.readAll(reader);
         if (found.getBrokenVolumeIdsCount() > 0 || found.getTotalFiles() != files) {
-            throw new StepFailedException("shard verification failed for volume " + id + ": read " + found.getTotalFiles() + " of " + files + " files: " + String.join("; ", found.getDetailsList()));
+            throw new StepFailedException("shard verification failed for volume " + id + ": read "
+                    + found.getTotalFiles() + " of " + files + " files: " + String.join("; ", found.getDetailsList()));
         }
         context.progress().accept("volume " + id + ": verified all " + files + " files in the shards");
     }
@@ -161,7 +181,9 @@ public final class VolumeEncoding {
                 if (!replica.volume().getReadOnly()) calls.markWritable(replica.server());
             }
         } catch (StepFailedException failed) {
-            context.progress().accept("volume " + id + " was left read-only: " + failed.getMessage() + "; rerun the encoding or run volume.mark -writable");
+            context.progress()
+                    .accept("volume " + id + " was left read-only: " + failed.getMessage()
+                            + "; rerun the encoding or run volume.mark -writable");
         }
     }
 }

@@ -19,7 +19,11 @@ import java.util.Set;
  * @param outdated servers with incompatible shards from an earlier encoding
  */
 public record VolumeShards(
-        VolumeId id, CollectionName collection, ShardRatio ratio, long encodeEpochNanos, Map<ServerAddress, Integer> shards,
+        VolumeId id,
+        CollectionName collection,
+        ShardRatio ratio,
+        long encodeEpochNanos,
+        Map<ServerAddress, Integer> shards,
         Set<ServerAddress> outdated) {
     public VolumeShards {
         shards = Map.copyOf(shards);
@@ -46,7 +50,8 @@ public record VolumeShards(
 
     /** Returns a message explaining that too few shards remain to read the volume. */
     public String tooFewShards() {
-        return this + " has only " + Integer.bitCount(present()) + " of the " + ratio.data() + " shards needed for recovery; bring the servers that held its shards back online";
+        return this + " has only " + Integer.bitCount(present()) + " of the " + ratio.data()
+                + " shards needed for recovery; bring the servers that held its shards back online";
     }
 
     /** Returns a bit mask of the shards on one server. */
@@ -57,9 +62,11 @@ public record VolumeShards(
     /** Returns the server that holds the most shards in the mask. */
     ServerAddress holderOfMost(int bits) {
         return shards.entrySet().stream()
-                .max(Comparator.<Map.Entry<ServerAddress, Integer>>comparingInt(entry -> Integer.bitCount(entry.getValue() & bits))
+                .max(Comparator.<Map.Entry<ServerAddress, Integer>>comparingInt(
+                                entry -> Integer.bitCount(entry.getValue() & bits))
                         .thenComparing(entry -> entry.getKey().toString()))
-                .orElseThrow().getKey();
+                .orElseThrow()
+                .getKey();
     }
 
     VolumeShards withRatio(ShardRatio other) {

@@ -51,7 +51,8 @@ public final class OrphanSearch {
      * @param storedBefore newer files are treated as referenced, since their owner may still be writing the reference
      * @throws StepFailedException if a server rejects a call or does not respond
      */
-    public List<Found> find(ReplicatedVolume volume, ReferencedFiles referenced, Instant storedBefore) throws StepFailedException {
+    public List<Found> find(ReplicatedVolume volume, ReferencedFiles referenced, Instant storedBefore)
+            throws StepFailedException {
         List<Found> found = new ArrayList<>();
         for (StorageServer server : volume.servers()) found.add(find(volume.id(), server, referenced, storedBefore));
         return found;
@@ -89,7 +90,8 @@ public final class OrphanSearch {
         if (foundByAll) found.forEach(each -> toDelete.retainAll(Set.copyOf(each.orphans)));
         for (Found each : found) {
             ServerAddress server = each.server.address();
-            files.delete(volume, each.orphans.stream().filter(toDelete::contains).toList(), server);
+            files.delete(
+                    volume, each.orphans.stream().filter(toDelete::contains).toList(), server);
         }
         return toDelete.size();
     }

@@ -33,7 +33,8 @@ public final class ReferencedFiles implements AutoCloseable {
     }
 
     public void add(VolumeId volume, NeedleKey key) {
-        seedsForNewVolumes.ifPresent(random -> byVolume.computeIfAbsent(volume, _ -> new NeedleIndex(random.nextLong())));
+        seedsForNewVolumes.ifPresent(
+                random -> byVolume.computeIfAbsent(volume, _ -> new NeedleIndex(random.nextLong())));
         NeedleIndex keys = byVolume.get(volume);
         if (keys != null) keys.put(key.bits(), PRESENT);
     }

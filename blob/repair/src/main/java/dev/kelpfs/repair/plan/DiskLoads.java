@@ -21,7 +21,8 @@ final class DiskLoads {
         servers.forEach(server -> used.put(server.id(), server.slots(type).used()));
         this.targets = new TargetServers(
                 servers.stream().filter(server -> server.slots(type).max() > 0).toList(),
-                Comparator.comparingDouble((StorageServer server) -> usage(server, 1)).thenComparing(StorageServer::id));
+                Comparator.comparingDouble((StorageServer server) -> usage(server, 1))
+                        .thenComparing(StorageServer::id));
     }
 
     void move(StorageServer from, StorageServer to) {
@@ -30,11 +31,13 @@ final class DiskLoads {
     }
 
     boolean hasFreeSlot(StorageServer server) {
-        return Objects.requireNonNull(used.get(server.id())) < server.slots(type).max();
+        return Objects.requireNonNull(used.get(server.id()))
+                < server.slots(type).max();
     }
 
     /** Returns the fraction of slots that would be in use after adding {@code more} volumes. */
     double usage(StorageServer server, int more) {
-        return (double) (Objects.requireNonNull(used.get(server.id())) + more) / server.slots(type).max();
+        return (double) (Objects.requireNonNull(used.get(server.id())) + more)
+                / server.slots(type).max();
     }
 }

@@ -33,7 +33,10 @@ public final class MovePlanner {
 
     private record Candidate(ReplicatedVolume volume, VolumeReplica replica) {
         List<StorageServer> others() {
-            return volume.replicas().stream().filter(other -> other != replica).map(VolumeReplica::server).toList();
+            return volume.replicas().stream()
+                    .filter(other -> other != replica)
+                    .map(VolumeReplica::server)
+                    .toList();
         }
     }
 
@@ -49,7 +52,8 @@ public final class MovePlanner {
         MovePlanner planner = new MovePlanner(cluster);
         Set<DiskType> types = new HashSet<>();
         cluster.servers().forEach(server -> types.addAll(server.slots().keySet()));
-        List<ReplicatedVolume> volumes = cluster.volumes().stream().filter(wanted).toList();
+        List<ReplicatedVolume> volumes =
+                cluster.volumes().stream().filter(wanted).toList();
         for (DiskType type : types.stream().sorted().toList()) {
             int before;
             do {
@@ -65,27 +69,43 @@ public final class MovePlanner {
      * Plans the evacuation of a server. Surplus replicas are removed instead of moved. Volumes with no possible target
      * are reported as stuck.
      */
-    public static List<VolumeStep> evacuate(ClusterView cluster, StorageServer leaving, Predicate<StorageServer> targets) {
+    public static List<VolumeStep> evacuate(
+            ClusterView cluster, StorageServer leaving, Predicate<StorageServer> targets) {
         MovePlanner planner = new MovePlanner(cluster);
         for (ReplicatedVolume volume : cluster.volumes()) {
-            volume.replicas().stream().filter(candidate -> candidate.server().id().equals(leaving.id())).findFirst()
-                    .ifPresent(local -> planner.steps.add(planner.evacuateReplica(new Candidate(volume, local), leaving, targets)));
+            volume.replicas().stream()
+                    .filter(candidate -> candidate.server().id().equals(leaving.id()))
+                    .findFirst()
+                    .ifPresent(local ->
+                            planner.steps.add(planner.evacuateReplica(new Candidate(volume, local), leaving, targets)));
         }
         return planner.steps;
     }
 
     private VolumeStep evacuateReplica(Candidate candidate, StorageServer leaving, Predicate<StorageServer> targets) {
         ReplicatedVolume volume = candidate.volume;
-        List<VolumeReplica> others = volume.replicas().stream().filter(other -> other != candidate.replica).toList();
+        List<VolumeReplica> others = volume.replicas().stream()
+                .filter(other -> other != candidate.replica)
+                .toList();
         // Conflicting replicas may hold different files. A read-only replica may be left over from an interrupted move.
         boolean areComplete = volume.conflict().isEmpty() && others.stream().noneMatch(VolumeReplica::readOnly);
-        if (areComplete && others.size() == volume.placement().replicaCount() && PlacementFit.fits(volume.placement(), candidate.others())) {
-            return new VolumeStep.Trim(volume, candidate.replica, others, "is being evacuated from " + leaving + " and has enough other replicas");
+        if (areComplete
+                && others.size() == volume.placement().replicaCount()
+                && PlacementFit.fits(volume.placement(), candidate.others())) {
+            return new VolumeStep.Trim(
+                    volume,
+                    candidate.replica,
+                    others,
+                    "is being evacuated from " + leaving + " and has enough other replicas");
         }
         DiskLoads disks = loads(candidate.replica.diskType());
         return target(candidate, server -> targets.test(server) && disks.hasFreeSlot(server))
                 .map(target -> move(candidate, target, "is being evacuated from " + leaving))
-                .orElseGet(() -> new VolumeStep.Stuck(volume, "cannot be evacuated from " + leaving + ": no other server with free slots satisfies its replication;" + " free slots with volume.deleteEmpty, raise -max, or add a server"));
+                .orElseGet(() -> new VolumeStep.Stuck(
+                        volume,
+                        "cannot be evacuated from " + leaving
+                                + ": no other server with free slots satisfies its replication;"
+                                + " free slots with volume.deleteEmpty, raise -max, or add a server"));
     }
 
     /** Always moves from the fullest server that still has a movable volume. */
@@ -96,12 +116,17 @@ public final class MovePlanner {
             if (moved.contains(volume.id())) continue;
             for (VolumeReplica replica : volume.replicas()) {
                 if (!replica.diskType().equals(type) || replica.tiered()) continue;
-                replicas.computeIfAbsent(replica.server().id(), _ -> new ArrayDeque<>()).add(new Candidate(volume, replica));
+                replicas.computeIfAbsent(replica.server().id(), _ -> new ArrayDeque<>())
+                        .add(new Candidate(volume, replica));
             }
         }
-        NavigableSet<StorageServer> sources = new TreeSet<>(
-                Comparator.comparingDouble((StorageServer server) -> -disks.usage(server, 0)).thenComparing(StorageServer::id));
-        cluster.servers().stream().filter(server -> replicas.containsKey(server.id()) && server.slots(type).max() > 0).forEach(sources::add);
+        NavigableSet<StorageServer> sources =
+                new TreeSet<>(Comparator.comparingDouble((StorageServer server) -> -disks.usage(server, 0))
+                        .thenComparing(StorageServer::id));
+        cluster.servers().stream()
+                .filter(server ->
+                        replicas.containsKey(server.id()) && server.slots(type).max() > 0)
+                .forEach(sources::add);
         while (!sources.isEmpty()) {
             StorageServer source = sources.pollFirst();
             Optional<VolumeStep.Move> step = next(source, disks, Objects.requireNonNull(replicas.get(source.id())));
@@ -124,10 +149,14 @@ public final class MovePlanner {
     private Optional<VolumeStep.Move> next(StorageServer source, DiskLoads disks, Queue<Candidate> replicas) {
         // An over-capacity source is no reason to overfill another server.
         double maxTargetUsage = Math.min(1, disks.usage(source, -1));
-        if (disks.targets.best().filter(server -> disks.usage(server, 1) <= maxTargetUsage).isEmpty()) return Optional.empty();
+        if (disks.targets
+                .best()
+                .filter(server -> disks.usage(server, 1) <= maxTargetUsage)
+                .isEmpty()) return Optional.empty();
         for (Candidate candidate = replicas.poll(); candidate != null; candidate = replicas.poll()) {
             if (moved.contains(candidate.volume.id())) continue;
-            Optional<StorageServer> target = target(candidate, _ -> true).filter(server -> disks.usage(server, 1) <= maxTargetUsage);
+            Optional<StorageServer> target =
+                    target(candidate, _ -> true).filter(server -> disks.usage(server, 1) <= maxTargetUsage);
             if (target.isEmpty()) continue;
             return Optional.of(new VolumeStep.Move(
                     candidate.volume, candidate.replica, target.get(), "is on a server with higher usage than others"));
@@ -142,8 +171,12 @@ public final class MovePlanner {
 
     /** Returns the least-used server that a replica may move to. */
     private Optional<StorageServer> target(Candidate candidate, Predicate<StorageServer> isEligible) {
-        return loads(candidate.replica.diskType()).targets.best(
-                candidate.volume.placement(), candidate.others(), server -> !candidate.volume.isOn(server) && isEligible.test(server));
+        return loads(candidate.replica.diskType())
+                .targets
+                .best(
+                        candidate.volume.placement(),
+                        candidate.others(),
+                        server -> !candidate.volume.isOn(server) && isEligible.test(server));
     }
 
     private DiskLoads loads(DiskType type) {

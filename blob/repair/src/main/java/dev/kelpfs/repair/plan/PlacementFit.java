@@ -29,8 +29,9 @@ public final class PlacementFit {
             return fits(placement, both.next(), both.next());
         }
         if (servers.stream().map(ServerPlace::id).distinct().count() != servers.size()) return false;
-        Map<String, List<ServerPlace>> centers = servers.stream().collect(Collectors.groupingBy(ServerPlace::dataCenter,
-                Collectors.mapping(server -> server, Collectors.toList())));
+        Map<String, List<ServerPlace>> centers = servers.stream()
+                .collect(Collectors.groupingBy(
+                        ServerPlace::dataCenter, Collectors.mapping(server -> server, Collectors.toList())));
         if (centers.size() > placement.otherDataCenters() + 1) return false;
         return centers.keySet().stream().anyMatch(main -> fits(placement, centers, main));
     }
@@ -39,15 +40,21 @@ public final class PlacementFit {
      * Returns why these servers cannot hold all replicas of a volume regardless of free space, or empty if they can.
      */
     public static Optional<String> shortfall(ReplicaPlacement placement, Collection<StorageServer> servers) {
-        Map<String, Map<String, Long>> racks = servers.stream().collect(Collectors.groupingBy(StorageServer::dataCenter,
-                Collectors.groupingBy(StorageServer::rack, Collectors.counting())));
+        Map<String, Map<String, Long>> racks = servers.stream()
+                .collect(Collectors.groupingBy(
+                        StorageServer::dataCenter, Collectors.groupingBy(StorageServer::rack, Collectors.counting())));
         String needs = "replication " + placement + " needs ";
         if (racks.size() <= placement.otherDataCenters()) {
-            return Optional.of(needs + (placement.otherDataCenters() + 1) + " data centers, but the cluster has " + racks.size());
+            return Optional.of(
+                    needs + (placement.otherDataCenters() + 1) + " data centers, but the cluster has " + racks.size());
         }
-        boolean isPossible = racks.values().stream().anyMatch(center -> center.size() > placement.otherRacks()
-                && center.values().stream().anyMatch(count -> count > placement.otherServers()));
-        return isPossible ? Optional.empty() : Optional.of(needs + (placement.otherRacks() + 1) + " racks in one data center, with " + (placement.otherServers() + 1) + " servers in one of those racks");
+        boolean isPossible = racks.values().stream()
+                .anyMatch(center -> center.size() > placement.otherRacks()
+                        && center.values().stream().anyMatch(count -> count > placement.otherServers()));
+        return isPossible
+                ? Optional.empty()
+                : Optional.of(needs + (placement.otherRacks() + 1) + " racks in one data center, with "
+                        + (placement.otherServers() + 1) + " servers in one of those racks");
     }
 
     private static boolean fits(ReplicaPlacement placement, ServerPlace one, ServerPlace other) {
@@ -58,7 +65,8 @@ public final class PlacementFit {
 
     private static boolean fits(ReplicaPlacement placement, Map<String, List<ServerPlace>> centers, String mainCenter) {
         boolean othersHoldOne = centers.entrySet().stream()
-                .allMatch(center -> center.getKey().equals(mainCenter) || center.getValue().size() == 1);
+                .allMatch(center ->
+                        center.getKey().equals(mainCenter) || center.getValue().size() == 1);
         if (!othersHoldOne) return false;
         Map<String, Integer> racks = new HashMap<>();
         centers.getOrDefault(mainCenter, List.of()).forEach(server -> racks.merge(server.rack(), 1, Integer::sum));

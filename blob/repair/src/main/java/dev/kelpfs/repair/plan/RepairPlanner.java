@@ -60,12 +60,20 @@ public final class RepairPlanner {
         }
         int required = volume.placement().replicaCount();
         // Fast path: most volumes are healthy.
-        if (volume.replicas().size() == required && PlacementFit.fits(volume.placement(), volume.servers())) return Optional.empty();
+        if (volume.replicas().size() == required && PlacementFit.fits(volume.placement(), volume.servers()))
+            return Optional.empty();
         List<VolumeReplica> kept = replicasToKeep(volume);
         if (kept.size() < required) return Optional.of(add(volume, kept));
         if (kept.size() == volume.replicas().size()) return Optional.empty();
-        VolumeReplica surplus = volume.replicas().stream().filter(replica -> !kept.contains(replica)).findFirst().orElseThrow();
-        return Optional.of(new VolumeStep.Trim(volume, surplus, kept, "has " + volume.replicas().size() + " replicas (on " + servers(volume.replicas()) + ")"));
+        VolumeReplica surplus = volume.replicas().stream()
+                .filter(replica -> !kept.contains(replica))
+                .findFirst()
+                .orElseThrow();
+        return Optional.of(new VolumeStep.Trim(
+                volume,
+                surplus,
+                kept,
+                "has " + volume.replicas().size() + " replicas (on " + servers(volume.replicas()) + ")"));
     }
 
     /**
@@ -75,8 +83,10 @@ public final class RepairPlanner {
     private List<VolumeReplica> replicasToKeep(ReplicatedVolume volume) {
         List<VolumeReplica> best = volume.replicas().stream()
                 .sorted(Comparator.comparing(VolumeReplica::readOnly)
-                        .thenComparing(Comparator.comparingLong(VolumeReplica::modifiedEpochSeconds).reversed())
-                        .thenComparing(Comparator.comparingLong(VolumeReplica::liveFiles).reversed())
+                        .thenComparing(Comparator.comparingLong(VolumeReplica::modifiedEpochSeconds)
+                                .reversed())
+                        .thenComparing(Comparator.comparingLong(VolumeReplica::liveFiles)
+                                .reversed())
                         // On a tie, remove the replicas on the fullest servers.
                         .thenComparingLong(replica -> -free(replica.server(), replica.diskType()))
                         .thenComparing(replica -> replica.server().id()))
@@ -91,7 +101,9 @@ public final class RepairPlanner {
             for (int i = 0; i < best.size(); i++) {
                 if ((choice >>> (best.size() - 1 - i) & 1) != 0) subset.add(best.get(i));
             }
-            if (PlacementFit.fits(volume.placement(), subset.stream().map(VolumeReplica::server).toList())) chosen = subset;
+            if (PlacementFit.fits(
+                    volume.placement(),
+                    subset.stream().map(VolumeReplica::server).toList())) chosen = subset;
         }
         return chosen;
     }
@@ -100,35 +112,51 @@ public final class RepairPlanner {
         int required = volume.placement().replicaCount();
         String reason = kept.size() == volume.replicas().size()
                 ? "has " + kept.size() + " of " + required + " replicas (on " + servers(kept) + ")"
-                : "has replicas on " + servers(volume.replicas()) + ", but only " + kept.size() + " of " + required + " are correctly placed";
+                : "has replicas on " + servers(volume.replicas()) + ", but only " + kept.size() + " of " + required
+                        + " are correctly placed";
         Optional<VolumeReplica> source = volume.replicas().stream()
                 .filter(replica -> !replica.tiered())
-                .max(Comparator.comparingLong(VolumeReplica::modifiedEpochSeconds).thenComparingLong(VolumeReplica::liveFiles));
-        if (source.isEmpty()) return new VolumeStep.Stuck(volume, reason + "; its data is in a remote tier and cannot be copied");
+                .max(Comparator.comparingLong(VolumeReplica::modifiedEpochSeconds)
+                        .thenComparingLong(VolumeReplica::liveFiles));
+        if (source.isEmpty())
+            return new VolumeStep.Stuck(volume, reason + "; its data is in a remote tier and cannot be copied");
         DiskType type = source.get().diskType();
-        Set<String> hosts = kept.stream().map(replica -> replica.server().host()).collect(Collectors.toCollection(HashSet::new));
+        Set<String> hosts =
+                kept.stream().map(replica -> replica.server().host()).collect(Collectors.toCollection(HashSet::new));
         TargetServers servers = targets.computeIfAbsent(type, this::byFreeSlots);
         List<StorageServer> others = kept.stream().map(VolumeReplica::server).toList();
         Predicate<StorageServer> hasFreeSlot = server -> free(server, type) > 0 && !volume.isOn(server);
-        Optional<StorageServer> target = servers.best(volume.placement(), others, hasFreeSlot.and(server -> !hosts.contains(server.host())))
+        Optional<StorageServer> target = servers.best(
+                        volume.placement(), others, hasFreeSlot.and(server -> !hosts.contains(server.host())))
                 .or(() -> servers.best(volume.placement(), others, hasFreeSlot));
         if (target.isEmpty()) {
             List<StorageServer> full = servers.all(volume.placement(), others, server -> !volume.isOn(server))
-                    .limit(MAX_LISTED_SERVERS + 1L).toList();
+                    .limit(MAX_LISTED_SERVERS + 1L)
+                    .toList();
             return new VolumeStep.Stuck(volume, reason + "; " + noTargetReason(full, type));
         }
-        servers.change(target.get(), () -> planned.merge(new SlotKey(target.get().id(), type), 1L, Long::sum));
+        servers.change(
+                target.get(), () -> planned.merge(new SlotKey(target.get().id(), type), 1L, Long::sum));
         return new VolumeStep.Add(volume, source.get(), target.get(), reason);
     }
 
     private TargetServers byFreeSlots(DiskType type) {
-        return new TargetServers(cluster.servers(),
-                Comparator.comparingLong((StorageServer server) -> free(server, type)).reversed().thenComparing(StorageServer::id));
+        return new TargetServers(
+                cluster.servers(),
+                Comparator.comparingLong((StorageServer server) -> free(server, type))
+                        .reversed()
+                        .thenComparing(StorageServer::id));
     }
 
     private static String noTargetReason(List<StorageServer> fitting, DiskType type) {
         if (fitting.isEmpty()) return "no other server satisfies the placement; add one or change the replication";
-        return "no free " + type.readable() + " slots on " + fitting.stream().limit(MAX_LISTED_SERVERS).map(StorageServer::id).collect(Collectors.joining(", ")) + (fitting.size() > MAX_LISTED_SERVERS ? " and others" : "") + "; free slots with volume.deleteEmpty, raise -max on those servers (-volume.max for weed server)," + " or add a server";
+        return "no free " + type.readable() + " slots on "
+                + fitting.stream()
+                        .limit(MAX_LISTED_SERVERS)
+                        .map(StorageServer::id)
+                        .collect(Collectors.joining(", ")) + (fitting.size() > MAX_LISTED_SERVERS ? " and others" : "")
+                + "; free slots with volume.deleteEmpty, raise -max on those servers (-volume.max for weed server),"
+                + " or add a server";
     }
 
     private long free(StorageServer server, DiskType type) {
@@ -136,6 +164,8 @@ public final class RepairPlanner {
     }
 
     private static String servers(List<VolumeReplica> replicas) {
-        return replicas.isEmpty() ? "no server" : replicas.stream().map(replica -> replica.server().id()).collect(Collectors.joining(", "));
+        return replicas.isEmpty()
+                ? "no server"
+                : replicas.stream().map(replica -> replica.server().id()).collect(Collectors.joining(", "));
     }
 }

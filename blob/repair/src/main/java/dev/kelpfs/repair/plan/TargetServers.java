@@ -31,7 +31,8 @@ final class TargetServers {
      */
     TargetServers(Collection<StorageServer> servers, Comparator<StorageServer> order) {
         this.order = order;
-        for (StorageServer server : servers) racks.computeIfAbsent(rack(server), _ -> new TreeSet<>(order)).add(server);
+        for (StorageServer server : servers)
+            racks.computeIfAbsent(rack(server), _ -> new TreeSet<>(order)).add(server);
     }
 
     private static List<String> rack(StorageServer server) {
@@ -48,7 +49,10 @@ final class TargetServers {
 
     /** Returns the best server overall. */
     Optional<StorageServer> best() {
-        return racks.values().stream().filter(rack -> !rack.isEmpty()).map(NavigableSet::first).min(order);
+        return racks.values().stream()
+                .filter(rack -> !rack.isEmpty())
+                .map(NavigableSet::first)
+                .min(order);
     }
 
     /**
@@ -57,7 +61,8 @@ final class TargetServers {
      * @param others the servers of the replicas being kept
      * @param isEligible filters the servers
      */
-    Optional<StorageServer> best(ReplicaPlacement placement, List<StorageServer> others, Predicate<StorageServer> isEligible) {
+    Optional<StorageServer> best(
+            ReplicaPlacement placement, List<StorageServer> others, Predicate<StorageServer> isEligible) {
         return racks.values().stream()
                 .flatMap(rack -> rack.stream().filter(isEligible).findFirst().stream())
                 .sorted(order)
@@ -66,9 +71,14 @@ final class TargetServers {
     }
 
     /** Returns all valid servers for an additional replica of a volume, rack by rack. */
-    Stream<StorageServer> all(ReplicaPlacement placement, List<StorageServer> others, Predicate<StorageServer> isEligible) {
+    Stream<StorageServer> all(
+            ReplicaPlacement placement, List<StorageServer> others, Predicate<StorageServer> isEligible) {
         return racks.values().stream()
-                .filter(rack -> rack.stream().filter(isEligible).findFirst().filter(server -> fits(placement, others, server)).isPresent())
+                .filter(rack -> rack.stream()
+                        .filter(isEligible)
+                        .findFirst()
+                        .filter(server -> fits(placement, others, server))
+                        .isPresent())
                 .flatMap(rack -> rack.stream().filter(isEligible));
     }
 

@@ -17,7 +17,8 @@ public sealed interface VolumeStep {
      *
      * @param reason what is missing
      */
-    record Add(ReplicatedVolume volume, VolumeReplica source, StorageServer target, String reason) implements VolumeStep {
+    record Add(ReplicatedVolume volume, VolumeReplica source, StorageServer target, String reason)
+            implements VolumeStep {
         @Override
         public String describe() {
             return name(volume) + " " + reason + "; copy it from " + source.server() + " to " + target;
@@ -29,7 +30,8 @@ public sealed interface VolumeStep {
      *
      * @param reason why it is being moved
      */
-    record Move(ReplicatedVolume volume, VolumeReplica source, StorageServer target, String reason) implements VolumeStep {
+    record Move(ReplicatedVolume volume, VolumeReplica source, StorageServer target, String reason)
+            implements VolumeStep {
         @Override
         public String describe() {
             return name(volume) + " " + reason + "; move it from " + source.server() + " to " + target;
@@ -41,7 +43,8 @@ public sealed interface VolumeStep {
      *
      * @param kept the replicas to keep
      */
-    record Trim(ReplicatedVolume volume, VolumeReplica surplus, List<VolumeReplica> kept, String reason) implements VolumeStep {
+    record Trim(ReplicatedVolume volume, VolumeReplica surplus, List<VolumeReplica> kept, String reason)
+            implements VolumeStep {
         public Trim {
             kept = List.copyOf(kept);
         }

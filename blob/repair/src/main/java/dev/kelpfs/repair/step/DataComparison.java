@@ -47,7 +47,8 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
                 if (inFirst == null) return;
                 boolean differs = IndexEntry.bodyBytes(inFirst.entry) == IndexEntry.bodyBytes(inSecond.entry)
                         // Old records store the checksum in a legacy format.
-                        && !NeedleChecksum.matches(inFirst.checksum, inSecond.checksum) && !NeedleChecksum.matches(inSecond.checksum, inFirst.checksum);
+                        && !NeedleChecksum.matches(inFirst.checksum, inSecond.checksum)
+                        && !NeedleChecksum.matches(inSecond.checksum, inFirst.checksum);
                 if (differs) found.add(new Row(key, inFirst.entry, inSecond.entry));
             });
         }
@@ -55,11 +56,16 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
     }
 
     private Map<Long, File> files(ServerAddress server, int group) throws StepFailedException {
-        ChecksumsRequest request = ChecksumsRequest.newBuilder().setVolumeId(volume.bits()).addGroups(group).build();
+        ChecksumsRequest request = ChecksumsRequest.newBuilder()
+                .setVolumeId(volume.bits())
+                .addGroups(group)
+                .build();
         Map<Long, File> files = new HashMap<>();
         try {
-            Iterator<ChecksumsResponse> parts = VolumesGrpc.newBlockingStub(servers.channels().to(server))
-                    .withDeadlineAfter(VolumeServers.LONG_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).checksums(request);
+            Iterator<ChecksumsResponse> parts = VolumesGrpc.newBlockingStub(
+                            servers.channels().to(server))
+                    .withDeadlineAfter(VolumeServers.LONG_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .checksums(request);
             while (parts.hasNext()) {
                 ChecksumsResponse part = parts.next();
                 for (int i = 0; i < part.getKeysCount(); i++) {
@@ -68,7 +74,10 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
             }
             return files;
         } catch (StatusRuntimeException failed) {
-            throw new StepFailedException(server + " failed to return the checksums of volume " + volume + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new StepFailedException(
+                    server + " failed to return the checksums of volume " + volume + ": "
+                            + GrpcStatusText.of(failed.getStatus()),
+                    failed);
         }
     }
 }

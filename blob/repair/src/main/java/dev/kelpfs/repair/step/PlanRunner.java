@@ -68,7 +68,8 @@ public final class PlanRunner {
      * @return the outcomes, in step order
      * @throws InterruptedException if this thread is interrupted, in which case in-flight calls are cancelled
      */
-    public List<Outcome> run(List<? extends VolumeStep> steps, BooleanSupplier mayContinue, Observer observer) throws InterruptedException {
+    public List<Outcome> run(List<? extends VolumeStep> steps, BooleanSupplier mayContinue, Observer observer)
+            throws InterruptedException {
         return run(steps, _ -> true, mayContinue, observer);
     }
 
@@ -78,7 +79,10 @@ public final class PlanRunner {
      * @param mayStart checked before each step; steps for which it returns false are omitted from the outcomes
      */
     public List<Outcome> run(
-            List<? extends VolumeStep> steps, Predicate<VolumeStep> mayStart, BooleanSupplier mayContinue, Observer observer)
+            List<? extends VolumeStep> steps,
+            Predicate<VolumeStep> mayStart,
+            BooleanSupplier mayContinue,
+            Observer observer)
             throws InterruptedException {
         Semaphore permits = new Semaphore(limits.steps());
         Map<String, Semaphore> targets = new ConcurrentHashMap<>();
@@ -88,13 +92,16 @@ public final class PlanRunner {
             for (VolumeStep step : steps) {
                 running.add(threads.submit(() -> {
                     Semaphore target = target(step)
-                            .map(server -> targets.computeIfAbsent(server, _ -> new Semaphore(limits.copiesPerServer())))
+                            .map(server ->
+                                    targets.computeIfAbsent(server, _ -> new Semaphore(limits.copiesPerServer())))
                             .orElseGet(() -> new Semaphore(1));
                     target.acquire();
                     try {
                         permits.acquire();
                         try {
-                            return mayStart.test(step) ? Optional.of(run(step, mayContinue, observer, unreachable)) : Optional.<Outcome>empty();
+                            return mayStart.test(step)
+                                    ? Optional.of(run(step, mayContinue, observer, unreachable))
+                                    : Optional.<Outcome>empty();
                         } finally {
                             permits.release();
                         }
@@ -120,8 +127,10 @@ public final class PlanRunner {
     /** Returns the ids of the servers involved in a step. */
     private static String servers(VolumeStep step) {
         return switch (step) {
-            case VolumeStep.Add add -> add.source().server().id() + " " + add.target().id();
-            case VolumeStep.Move move -> move.source().server().id() + " " + move.target().id();
+            case VolumeStep.Add add ->
+                add.source().server().id() + " " + add.target().id();
+            case VolumeStep.Move move ->
+                move.source().server().id() + " " + move.target().id();
             case VolumeStep.Trim trim -> trim.surplus().server().id();
             case VolumeStep.Stuck _ -> "";
         };
@@ -141,18 +150,23 @@ public final class PlanRunner {
      *
      * @param unreachable the first failure for each server pair in which a server did not respond, keyed by their ids
      */
-    private Outcome run(VolumeStep step, BooleanSupplier mayContinue, Observer observer, Map<String, String> unreachable) {
+    private Outcome run(
+            VolumeStep step, BooleanSupplier mayContinue, Observer observer, Map<String, String> unreachable) {
         Outcome outcome;
         String failure = unreachable.get(servers(step));
         if (!mayContinue.getAsBoolean()) {
             outcome = new Outcome(step, false, "not started: admin lock or leadership lost");
         } else if (failure != null) {
-            outcome = new Outcome(step, false, "skipped volume " + step.volume().id() + " after an earlier failure: " + failure);
+            outcome = new Outcome(
+                    step, false, "skipped volume " + step.volume().id() + " after an earlier failure: " + failure);
         } else {
             Cancellation cancellation = new Cancellation();
             observer.started(step, cancellation);
             try {
-                outcome = new Outcome(step, true, runner.run(step, mayContinue, bytes -> observer.progress(step, bytes), cancellation));
+                outcome = new Outcome(
+                        step,
+                        true,
+                        runner.run(step, mayContinue, bytes -> observer.progress(step, bytes), cancellation));
             } catch (StepFailedException failed) {
                 LOG.debug("{}", step.describe(), failed);
                 if (failed.isUnreachable()) unreachable.putIfAbsent(servers(step), String.valueOf(failed.getMessage()));

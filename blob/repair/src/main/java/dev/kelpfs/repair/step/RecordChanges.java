@@ -25,20 +25,37 @@ import java.util.concurrent.TimeUnit;
  * @param firstRevision the first replica's compaction revision when its index was read
  */
 record RecordChanges(
-        VolumeServers servers, VolumeId volume, int firstRevision, ServerAddress first, int secondRevision, ServerAddress second) {
+        VolumeServers servers,
+        VolumeId volume,
+        int firstRevision,
+        ServerAddress first,
+        int secondRevision,
+        ServerAddress second) {
 
     /** Copies a file from the first replica to the second. */
     void storeInSecond(Row row) throws StepFailedException {
         int bodyBytes = IndexEntry.bodyBytes(row.first());
         ReadNeedleBlobRequest read = ReadNeedleBlobRequest.newBuilder()
-                .setVolumeId(volume.bits()).setOffset(IndexEntry.offset(row.first())).setSize(bodyBytes).build();
-        ByteString record = servers.invoke("send file " + name(row), first, VolumeServers.FILE_TIMEOUT, stub -> stub.readNeedleBlob(read))
+                .setVolumeId(volume.bits())
+                .setOffset(IndexEntry.offset(row.first()))
+                .setSize(bodyBytes)
+                .build();
+        ByteString record = servers.invoke(
+                        "send file " + name(row), first, VolumeServers.FILE_TIMEOUT, stub -> stub.readNeedleBlob(read))
                 .getNeedleBlob();
-        RecordChange change = change(row, secondRevision, row.second()).setRecord(record).setBodyBytes(bodyBytes).build();
+        RecordChange change = change(row, secondRevision, row.second())
+                .setRecord(record)
+                .setBodyBytes(bodyBytes)
+                .build();
         if (tryChange("store", row, second, change)) return;
         WriteNeedleBlobRequest write = WriteNeedleBlobRequest.newBuilder()
-                .setVolumeId(volume.bits()).setNeedleId(row.keyBits()).setSize(bodyBytes).setNeedleBlob(record).build();
-        servers.invoke("store file " + name(row), second, VolumeServers.FILE_TIMEOUT, stub -> stub.writeNeedleBlob(write));
+                .setVolumeId(volume.bits())
+                .setNeedleId(row.keyBits())
+                .setSize(bodyBytes)
+                .setNeedleBlob(record)
+                .build();
+        servers.invoke(
+                "store file " + name(row), second, VolumeServers.FILE_TIMEOUT, stub -> stub.writeNeedleBlob(write));
     }
 
     void deleteInFirst(Row row) throws StepFailedException {
@@ -51,8 +68,15 @@ record RecordChanges(
 
     private void delete(Row row, ServerAddress server, RecordChange change) throws StepFailedException {
         if (tryChange("delete", row, server, change)) return;
-        BatchDeleteRequest request = BatchDeleteRequest.newBuilder().setSkipCookieCheck(true).addFileIds(name(row) + "00000000").build();
-        for (DeleteResult result : servers.invoke("delete file " + name(row), server, VolumeServers.FILE_TIMEOUT, stub -> stub.batchDelete(request))
+        BatchDeleteRequest request = BatchDeleteRequest.newBuilder()
+                .setSkipCookieCheck(true)
+                .addFileIds(name(row) + "00000000")
+                .build();
+        for (DeleteResult result : servers.invoke(
+                        "delete file " + name(row),
+                        server,
+                        VolumeServers.FILE_TIMEOUT,
+                        stub -> stub.batchDelete(request))
                 .getResultsList()) {
             if (result.getError().isEmpty()) continue;
             throw new StepFailedException(server + " failed to delete " + name(row) + ": " + result.getError());
@@ -61,7 +85,10 @@ record RecordChanges(
 
     private RecordChange.Builder change(Row row, int revision, long entry) {
         return RecordChange.newBuilder()
-                .setVolumeId(volume.bits()).setKey(row.keyBits()).setExpectedRevision(revision).setExpectedEntry(entry);
+                .setVolumeId(volume.bits())
+                .setKey(row.keyBits())
+                .setExpectedRevision(revision)
+                .setExpectedEntry(entry);
     }
 
     /**
@@ -69,15 +96,18 @@ record RecordChanges(
      *
      * @return false if the server does not support the call
      */
-    private boolean tryChange(String what, Row row, ServerAddress server, RecordChange change) throws StepFailedException {
+    private boolean tryChange(String what, Row row, ServerAddress server, RecordChange change)
+            throws StepFailedException {
         try {
             VolumesGrpc.newBlockingStub(servers.channels().to(server))
-                    .withDeadlineAfter(VolumeServers.FILE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).changeRecord(change);
+                    .withDeadlineAfter(VolumeServers.FILE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .changeRecord(change);
             return true;
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return false;
             throw new StepFailedException(
-                    server + " failed to " + what + " file " + name(row) + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+                    server + " failed to " + what + " file " + name(row) + ": " + GrpcStatusText.of(failed.getStatus()),
+                    failed);
         }
     }
 

@@ -41,19 +41,32 @@ final class RemoteIndex implements AutoCloseable {
 
     static RemoteIndex fetch(VolumeServers servers, VolumeId volume, ServerAddress server, RandomGenerator random)
             throws StepFailedException {
-        ReadVolumeFileStatusRequest statusRequest = ReadVolumeFileStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        ReadVolumeFileStatusResponse status = servers.invoke("report the file status of volume " + volume, server, VolumeServers.SHORT_TIMEOUT,
+        ReadVolumeFileStatusRequest statusRequest = ReadVolumeFileStatusRequest.newBuilder()
+                .setVolumeId(volume.bits())
+                .build();
+        ReadVolumeFileStatusResponse status = servers.invoke(
+                "report the file status of volume " + volume,
+                server,
+                VolumeServers.SHORT_TIMEOUT,
                 stub -> stub.readVolumeFileStatus(statusRequest));
         CopyFileRequest request = CopyFileRequest.newBuilder()
-                .setVolumeId(volume.bits()).setExt(".idx").setCollection(status.getCollection())
-                .setCompactionRevision(status.getCompactionRevision()).setStopOffset(status.getIdxFileSize()).build();
+                .setVolumeId(volume.bits())
+                .setExt(".idx")
+                .setCollection(status.getCollection())
+                .setCompactionRevision(status.getCompactionRevision())
+                .setStopOffset(status.getIdxFileSize())
+                .build();
         NeedleIndex index = new NeedleIndex(random.nextLong());
         boolean complete = false;
         try {
-            long bytes = servers.invoke("send the index of volume " + volume, server, VolumeServers.LONG_TIMEOUT,
+            long bytes = servers.invoke(
+                    "send the index of volume " + volume,
+                    server,
+                    VolumeServers.LONG_TIMEOUT,
                     stub -> read(stub.copyFile(request), index));
             if (bytes != status.getIdxFileSize()) {
-                throw new StepFailedException(server + " sent only " + bytes + " of " + status.getIdxFileSize() + " index bytes for volume " + volume);
+                throw new StepFailedException(server + " sent only " + bytes + " of " + status.getIdxFileSize()
+                        + " index bytes for volume " + volume);
             }
             complete = true;
             return new RemoteIndex(server, status, index);
@@ -71,7 +84,10 @@ final class RemoteIndex implements AutoCloseable {
         NeedleIndex index = new NeedleIndex(random.nextLong());
         boolean complete = false;
         try {
-            servers.invoke("send the shard index of volume " + volume.id(), holder, VolumeServers.LONG_TIMEOUT,
+            servers.invoke(
+                    "send the shard index of volume " + volume.id(),
+                    holder,
+                    VolumeServers.LONG_TIMEOUT,
                     stub -> read(stub.copyFile(shardFile(volume, ".ecx")), index));
             for (long key : deletedInShards(servers, volume, holder)) {
                 long entry = index.find(key);
@@ -85,25 +101,33 @@ final class RemoteIndex implements AutoCloseable {
     }
 
     /** Returns the keys deleted from an erasure-coded volume since it was encoded, according to one of its servers. */
-    static List<Long> deletedInShards(VolumeServers servers, VolumeName volume, ServerAddress holder) throws StepFailedException {
+    static List<Long> deletedInShards(VolumeServers servers, VolumeName volume, ServerAddress holder)
+            throws StepFailedException {
         List<Long> keys = new ArrayList<>();
-        servers.invoke("send the deletion journal of volume " + volume.id(), holder, VolumeServers.LONG_TIMEOUT, stub -> {
-            ByteString rest = ByteString.EMPTY;
-            for (Iterator<CopyFileResponse> pieces = stub.copyFile(shardFile(volume, ".ecj")); pieces.hasNext(); ) {
-                ByteString buffered = rest.concat(pieces.next().getFileContent());
-                ByteBuffer rows = buffered.asReadOnlyByteBuffer();
-                while (rows.remaining() >= Long.BYTES) keys.add(rows.getLong());
-                rest = buffered.substring(buffered.size() - rows.remaining());
-            }
-            return keys;
-        });
+        servers.invoke(
+                "send the deletion journal of volume " + volume.id(), holder, VolumeServers.LONG_TIMEOUT, stub -> {
+                    ByteString rest = ByteString.EMPTY;
+                    for (Iterator<CopyFileResponse> pieces = stub.copyFile(shardFile(volume, ".ecj"));
+                            pieces.hasNext(); ) {
+                        ByteString buffered = rest.concat(pieces.next().getFileContent());
+                        ByteBuffer rows = buffered.asReadOnlyByteBuffer();
+                        while (rows.remaining() >= Long.BYTES) keys.add(rows.getLong());
+                        rest = buffered.substring(buffered.size() - rows.remaining());
+                    }
+                    return keys;
+                });
         return keys;
     }
 
     private static CopyFileRequest shardFile(VolumeName volume, String suffix) {
         return CopyFileRequest.newBuilder()
-                .setVolumeId(volume.id().bits()).setExt(suffix).setCollection(volume.collection().text()).setIsEcVolume(true)
-                .setIgnoreSourceFileNotFound(suffix.equals(".ecj")).setCompactionRevision(ANY_REVISION).setStopOffset(Long.MAX_VALUE)
+                .setVolumeId(volume.id().bits())
+                .setExt(suffix)
+                .setCollection(volume.collection().text())
+                .setIsEcVolume(true)
+                .setIgnoreSourceFileNotFound(suffix.equals(".ecj"))
+                .setCompactionRevision(ANY_REVISION)
+                .setStopOffset(Long.MAX_VALUE)
                 .build();
     }
 
@@ -116,7 +140,8 @@ final class RemoteIndex implements AutoCloseable {
             ByteString buffered = rest.concat(piece);
             ByteBuffer rows = buffered.asReadOnlyByteBuffer();
             int whole = buffered.size() / IndexRow.BYTES * IndexRow.BYTES;
-            for (int at = 0; at < whole; at += IndexRow.BYTES) index.apply(IndexRow.keyBits(rows, at), IndexRow.entry(rows, at));
+            for (int at = 0; at < whole; at += IndexRow.BYTES)
+                index.apply(IndexRow.keyBits(rows, at), IndexRow.entry(rows, at));
             rest = buffered.substring(whole);
         }
         return bytes;
@@ -140,15 +165,21 @@ final class RemoteIndex implements AutoCloseable {
         int revision = status.getCompactionRevision();
         if (revision == 0) return Optional.of(Tombstones.NONE);
         CopyFileRequest request = CopyFileRequest.newBuilder()
-                .setVolumeId(volume.bits()).setExt(Tombstones.SUFFIX).setCollection(status.getCollection())
-                .setCompactionRevision(revision).setStopOffset(Long.MAX_VALUE).setIgnoreSourceFileNotFound(true).build();
-        ByteString content = servers.invoke("send the tombstones of volume " + volume, server, VolumeServers.LONG_TIMEOUT, stub -> {
-            ByteString all = ByteString.EMPTY;
-            for (Iterator<CopyFileResponse> pieces = stub.copyFile(request); pieces.hasNext(); ) {
-                all = all.concat(pieces.next().getFileContent());
-            }
-            return all;
-        });
+                .setVolumeId(volume.bits())
+                .setExt(Tombstones.SUFFIX)
+                .setCollection(status.getCollection())
+                .setCompactionRevision(revision)
+                .setStopOffset(Long.MAX_VALUE)
+                .setIgnoreSourceFileNotFound(true)
+                .build();
+        ByteString content =
+                servers.invoke("send the tombstones of volume " + volume, server, VolumeServers.LONG_TIMEOUT, stub -> {
+                    ByteString all = ByteString.EMPTY;
+                    for (Iterator<CopyFileResponse> pieces = stub.copyFile(request); pieces.hasNext(); ) {
+                        all = all.concat(pieces.next().getFileContent());
+                    }
+                    return all;
+                });
         return Tombstones.parse(content.asReadOnlyByteBuffer(), revision);
     }
 

@@ -67,7 +67,8 @@ public final class ReplicaFiles {
         }
         long limit = EpochNanos.of(storedBefore);
         for (long[] row : wanted) {
-            if (storedNanos(volume, row[0], row[1], server) < limit) visitor.visit(new NeedleKey(row[0]), IndexEntry.bodyBytes(row[1]));
+            if (storedNanos(volume, row[0], row[1], server) < limit)
+                visitor.visit(new NeedleKey(row[0]), IndexEntry.bodyBytes(row[1]));
         }
         return all[0];
     }
@@ -78,10 +79,18 @@ public final class ReplicaFiles {
      * @param entry the file's index entry
      */
     long storedNanos(VolumeId volume, long keyBits, long entry, ServerAddress server) throws StepFailedException {
-        ReadNeedleMetaRequest request = ReadNeedleMetaRequest.newBuilder().setVolumeId(volume.bits()).setNeedleId(keyBits)
-                .setOffset(IndexEntry.offset(entry)).setSize(IndexEntry.bodyBytes(entry)).build();
-        return servers.invoke("report the timestamp of file " + volume + "," + new NeedleKey(keyBits), server, VolumeServers.FILE_TIMEOUT,
-                stub -> stub.readNeedleMeta(request)).getAppendAtNs();
+        ReadNeedleMetaRequest request = ReadNeedleMetaRequest.newBuilder()
+                .setVolumeId(volume.bits())
+                .setNeedleId(keyBits)
+                .setOffset(IndexEntry.offset(entry))
+                .setSize(IndexEntry.bodyBytes(entry))
+                .build();
+        return servers.invoke(
+                        "report the timestamp of file " + volume + "," + new NeedleKey(keyBits),
+                        server,
+                        VolumeServers.FILE_TIMEOUT,
+                        stub -> stub.readNeedleMeta(request))
+                .getAppendAtNs();
     }
 
     /**
@@ -89,7 +98,8 @@ public final class ReplicaFiles {
      *
      * @param rows rows whose first entry belongs to this replica
      */
-    List<Row> storedAfter(VolumeId volume, List<Row> rows, long epochNanos, ServerAddress server) throws StepFailedException {
+    List<Row> storedAfter(VolumeId volume, List<Row> rows, long epochNanos, ServerAddress server)
+            throws StepFailedException {
         List<Row> later = new ArrayList<>();
         for (Row row : rows) {
             if (storedNanos(volume, row.keyBits(), row.first(), server) > epochNanos) later.add(row);
@@ -103,11 +113,16 @@ public final class ReplicaFiles {
             BatchDeleteRequest.Builder request = BatchDeleteRequest.newBuilder().setSkipCookieCheck(true);
             keys.subList(from, Math.min(keys.size(), from + MAX_KEYS_PER_DELETE))
                     .forEach(key -> request.addFileIds(volume + "," + key + "00000000"));
-            List<DeleteResult> results = servers.invoke("delete files from volume " + volume, server, VolumeServers.LONG_TIMEOUT,
-                    stub -> stub.batchDelete(request.build())).getResultsList();
+            List<DeleteResult> results = servers.invoke(
+                            "delete files from volume " + volume,
+                            server,
+                            VolumeServers.LONG_TIMEOUT,
+                            stub -> stub.batchDelete(request.build()))
+                    .getResultsList();
             for (DeleteResult result : results) {
                 if (result.getError().isEmpty()) continue;
-                throw new StepFailedException(server + " failed to delete " + result.getFileId() + ": " + result.getError());
+                throw new StepFailedException(
+                        server + " failed to delete " + result.getFileId() + ": " + result.getError());
             }
         }
     }

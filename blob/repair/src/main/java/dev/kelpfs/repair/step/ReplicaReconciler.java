@@ -66,19 +66,30 @@ public final class ReplicaReconciler {
      */
     public Result reconcile(VolumeId volume, List<ServerAddress> replicas, Mode mode) throws StepFailedException {
         List<String> done = new ArrayList<>();
-        for (int round = 0;; round++) {
+        for (int round = 0; ; round++) {
             List<VolumeDigest> found = digests.ofReplicas(volume, replicas);
             if (VolumeDigest.areEqual(found)) {
-                return new Result(true, "volume " + volume + ": " + (done.isEmpty() ? "" : String.join(", ", done) + "; ") + "all " + found.size() + " replicas are in sync: " + found.getFirst());
+                return new Result(
+                        true,
+                        "volume " + volume + ": " + (done.isEmpty() ? "" : String.join(", ", done) + "; ") + "all "
+                                + found.size() + " replicas are in sync: " + found.getFirst());
             }
-            boolean sameLengths = found.stream().map(VolumeDigest::hash).distinct().count() == 1;
-            List<String> now = sameLengths ? reconcileOverwrites(volume, replicas, mode) : reconcilePairs(volume, replicas, mode);
+            boolean sameLengths =
+                    found.stream().map(VolumeDigest::hash).distinct().count() == 1;
+            List<String> now =
+                    sameLengths ? reconcileOverwrites(volume, replicas, mode) : reconcilePairs(volume, replicas, mode);
             done.addAll(now);
             if (sameLengths && now.isEmpty() && haveEqualData(volume, replicas)) {
-                return new Result(true, "volume " + volume + ": all " + found.size() + " replicas have identical data; some checksums are stored in a legacy format");
+                return new Result(
+                        true,
+                        "volume " + volume + ": all " + found.size()
+                                + " replicas have identical data; some checksums are stored in a legacy format");
             }
             if (mode == Mode.COMPARE || now.isEmpty() || round == MAX_ROUNDS) {
-                return new Result(false, "volume " + volume + ": replicas differ" + (done.isEmpty() ? " because of in-flight writes" : ": " + String.join(", ", done)));
+                return new Result(
+                        false,
+                        "volume " + volume + ": replicas differ"
+                                + (done.isEmpty() ? " because of in-flight writes" : ": " + String.join(", ", done)));
             }
         }
     }
@@ -103,7 +114,8 @@ public final class ReplicaReconciler {
             ReplicaDifferences differences = ReplicaDifferences.between(source.entries(), target.entries(), tombstones);
             List<Row> found = new ArrayList<>(differences.missing());
             if (tombstones.isPresent()) {
-                found.addAll(files.storedAfter(volume, differences.removed(), tombstones.get().vacuumEpochNanos(), from));
+                found.addAll(files.storedAfter(
+                        volume, differences.removed(), tombstones.get().vacuumEpochNanos(), from));
             }
             for (Row row : differences.changed()) {
                 if (files.storedNanos(volume, row.keyBits(), row.first(), from)
@@ -111,8 +123,16 @@ public final class ReplicaReconciler {
             }
             // A replica that also missed other changes is stale: data that only it has was never acknowledged.
             if (differences.isEmpty()) found.addAll(newer(volume, from, to));
-            return new MissingFiles(found, differences.unclear(), new RecordChanges(servers, volume,
-                    source.status().getCompactionRevision(), from, target.status().getCompactionRevision(), to));
+            return new MissingFiles(
+                    found,
+                    differences.unclear(),
+                    new RecordChanges(
+                            servers,
+                            volume,
+                            source.status().getCompactionRevision(),
+                            from,
+                            target.status().getCompactionRevision(),
+                            to));
         }
     }
 
@@ -133,20 +153,22 @@ public final class ReplicaReconciler {
     }
 
     /** Resolves same-length overwrites that did not reach all replicas. */
-    private List<String> reconcileOverwrites(VolumeId volume, List<ServerAddress> replicas, Mode mode) throws StepFailedException {
+    private List<String> reconcileOverwrites(VolumeId volume, List<ServerAddress> replicas, Mode mode)
+            throws StepFailedException {
         List<String> done = new ArrayList<>();
         for (ServerAddress first : replicas) {
             for (ServerAddress second : replicas) {
                 if (first.equals(second)) continue;
                 // Fetch the revisions first, so that nothing is changed if a concurrent vacuum moves the records.
-                RecordChanges changes =
-                        new RecordChanges(servers, volume, revision(volume, first), first, revision(volume, second), second);
+                RecordChanges changes = new RecordChanges(
+                        servers, volume, revision(volume, first), first, revision(volume, second), second);
                 List<Row> newer = newer(volume, first, second);
                 if (newer.isEmpty()) continue;
                 if (mode != Mode.COMPARE) {
                     for (Row row : newer) changes.storeInSecond(row);
                 }
-                done.add(second + (mode == Mode.COMPARE ? " is missing " : " received ") + newer.size() + " overwrites from " + first);
+                done.add(second + (mode == Mode.COMPARE ? " is missing " : " received ") + newer.size()
+                        + " overwrites from " + first);
             }
         }
         return done;
@@ -154,18 +176,26 @@ public final class ReplicaReconciler {
 
     private boolean haveEqualData(VolumeId volume, List<ServerAddress> replicas) throws StepFailedException {
         for (ServerAddress other : replicas.subList(1, replicas.size())) {
-            if (!new DataComparison(servers, digests, volume).between(replicas.getFirst(), other).isEmpty()) return false;
+            if (!new DataComparison(servers, digests, volume)
+                    .between(replicas.getFirst(), other)
+                    .isEmpty()) return false;
         }
         return true;
     }
 
     private int revision(VolumeId volume, ServerAddress server) throws StepFailedException {
-        VolumeSyncStatusRequest request = VolumeSyncStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        return servers.invoke("report the status of volume " + volume, server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeSyncStatus(request))
+        VolumeSyncStatusRequest request =
+                VolumeSyncStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
+        return servers.invoke(
+                        "report the status of volume " + volume,
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeSyncStatus(request))
                 .getCompactRevision();
     }
 
-    private List<String> reconcilePairs(VolumeId volume, List<ServerAddress> replicas, Mode mode) throws StepFailedException {
+    private List<String> reconcilePairs(VolumeId volume, List<ServerAddress> replicas, Mode mode)
+            throws StepFailedException {
         List<String> done = new ArrayList<>();
         for (ServerAddress first : replicas) {
             for (ServerAddress second : replicas) {
@@ -186,15 +216,25 @@ public final class ReplicaReconciler {
             tombstones = to.tombstones(servers, volume);
             if (tombstones.isEmpty() && mode == Mode.UNITE) tombstones = Optional.of(Tombstones.NONE);
             differences = ReplicaDifferences.between(from.entries(), to.entries(), tombstones);
-            changes = new RecordChanges(servers, volume, from.status().getCompactionRevision(), first,
-                    to.status().getCompactionRevision(), second);
+            changes = new RecordChanges(
+                    servers,
+                    volume,
+                    from.status().getCompactionRevision(),
+                    first,
+                    to.status().getCompactionRevision(),
+                    second);
         }
         if (differences.isEmpty()) return;
         // A file stored again after the vacuum is a lost write, not a deletion.
-        List<Row> storedAgain = tombstones.isEmpty() ? List.of()
-                : files.storedAfter(volume, differences.removed(), tombstones.get().vacuumEpochNanos(), first);
-        List<Row> missing = Stream.concat(differences.missing().stream(), storedAgain.stream()).toList();
-        List<Row> removed = differences.removed().stream().filter(row -> !storedAgain.contains(row)).toList();
+        List<Row> storedAgain = tombstones.isEmpty()
+                ? List.of()
+                : files.storedAfter(
+                        volume, differences.removed(), tombstones.get().vacuumEpochNanos(), first);
+        List<Row> missing = Stream.concat(differences.missing().stream(), storedAgain.stream())
+                .toList();
+        List<Row> removed = differences.removed().stream()
+                .filter(row -> !storedAgain.contains(row))
+                .toList();
         if (apply) {
             for (Row row : missing) changes.storeInSecond(row);
             for (Row row : removed) changes.deleteInFirst(row);
@@ -209,10 +249,13 @@ public final class ReplicaReconciler {
         String verb = apply ? " received " : " is missing ";
         if (!missing.isEmpty()) done.add(second + verb + missing.size() + " files from " + first);
         if (!removed.isEmpty()) done.add(first + verb + removed.size() + " deletions from " + second);
-        if (!differences.deleted().isEmpty()) done.add(second + verb + differences.deleted().size() + " deletions from " + first);
-        if (!differences.changed().isEmpty()) done.add(differences.changed().size() + " files differ between " + first + " and " + second);
+        if (!differences.deleted().isEmpty())
+            done.add(second + verb + differences.deleted().size() + " deletions from " + first);
+        if (!differences.changed().isEmpty())
+            done.add(differences.changed().size() + " files differ between " + first + " and " + second);
         if (differences.unclear() > 0) {
-            done.add("kept " + differences.unclear() + " files on " + first + " that " + second + " either lost or deleted before its last vacuum");
+            done.add("kept " + differences.unclear() + " files on " + first + " that " + second
+                    + " either lost or deleted before its last vacuum");
         }
     }
 }

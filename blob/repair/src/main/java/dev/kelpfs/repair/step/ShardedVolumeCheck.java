@@ -52,7 +52,10 @@ public final class ShardedVolumeCheck {
      * @throws StepFailedException with the reason if the replicas must be kept
      */
     public void requireAllInShards(
-            VolumeId id, CollectionName collection, Collection<ServerAddress> replicas, Collection<ServerAddress> holders)
+            VolumeId id,
+            CollectionName collection,
+            Collection<ServerAddress> replicas,
+            Collection<ServerAddress> holders)
             throws StepFailedException {
         VolumeName volume = new VolumeName(collection, id);
         ServerAddress reader = holders.iterator().next();
@@ -61,26 +64,41 @@ public final class ShardedVolumeCheck {
             deleteFromShards(volume, replica, holders);
         }
         ScrubEcVolumeRequest request = ScrubEcVolumeRequest.newBuilder()
-                .addVolumeIds(volume.id().bits()).setMode(VolumeScrubMode.FULL).build();
-        ScrubEcVolumeResponse found = servers.invoke("read all files in the shards of volume " + volume.id(), reader, VolumeServers.LONG_TIMEOUT,
+                .addVolumeIds(volume.id().bits())
+                .setMode(VolumeScrubMode.FULL)
+                .build();
+        ScrubEcVolumeResponse found = servers.invoke(
+                "read all files in the shards of volume " + volume.id(),
+                reader,
+                VolumeServers.LONG_TIMEOUT,
                 stub -> stub.scrubEcVolume(request));
         if (found.getBrokenVolumeIdsCount() == 0) return;
-        throw new StepFailedException("shard verification failed for volume " + volume.id() + ": " + String.join("; ", found.getDetailsList()) + "; run ec.rebuild to restore lost shards");
+        throw new StepFailedException("shard verification failed for volume " + volume.id() + ": "
+                + String.join("; ", found.getDetailsList()) + "; run ec.rebuild to restore lost shards");
     }
 
-    private void deleteFromShards(VolumeName volume, ServerAddress replica, Collection<ServerAddress> holders) throws StepFailedException {
+    private void deleteFromShards(VolumeName volume, ServerAddress replica, Collection<ServerAddress> holders)
+            throws StepFailedException {
         List<Long> keys = new ArrayList<>();
         try (RemoteIndex plain = RemoteIndex.fetch(servers, volume.id(), replica, random);
-                NeedleIndex shards = RemoteIndex.ofShards(servers, volume, holders.iterator().next(), random)) {
+                NeedleIndex shards =
+                        RemoteIndex.ofShards(servers, volume, holders.iterator().next(), random)) {
             plain.entries().forEach((key, entry) -> {
                 if (!IndexEntry.isLive(entry) && IndexEntry.isLive(shards.find(key))) keys.add(key);
             });
         }
         for (ServerAddress holder : holders) {
             for (long key : keys) {
-                VolumeEcBlobDeleteRequest request = VolumeEcBlobDeleteRequest.newBuilder().setVolumeId(volume.id().bits())
-                        .setCollection(volume.collection().text()).setFileKey(key).setVersion(RecordVersion.V3.number()).build();
-                servers.invoke("delete key " + new NeedleKey(key) + " from the shards of volume " + volume.id(), holder, VolumeServers.FILE_TIMEOUT,
+                VolumeEcBlobDeleteRequest request = VolumeEcBlobDeleteRequest.newBuilder()
+                        .setVolumeId(volume.id().bits())
+                        .setCollection(volume.collection().text())
+                        .setFileKey(key)
+                        .setVersion(RecordVersion.V3.number())
+                        .build();
+                servers.invoke(
+                        "delete key " + new NeedleKey(key) + " from the shards of volume " + volume.id(),
+                        holder,
+                        VolumeServers.FILE_TIMEOUT,
                         stub -> stub.volumeEcBlobDelete(request));
             }
         }
@@ -99,20 +117,26 @@ public final class ShardedVolumeCheck {
         try (RemoteIndex replica = RemoteIndex.fetch(servers, volume.id(), plain, random)) {
             for (long key : RemoteIndex.deletedInShards(servers, volume, holder)) {
                 if (!IndexEntry.isLive(replica.entries().find(key))) continue;
-                throw new StepFailedException("the replica on " + plain + " is stale: it still has key " + new NeedleKey(key) + ", which was deleted from the shards of volume " + id);
+                throw new StepFailedException("the replica on " + plain + " is stale: it still has key "
+                        + new NeedleKey(key) + ", which was deleted from the shards of volume " + id);
             }
         }
     }
 
     /** Replays the deletions recorded by the given shard holders on a regular replica, which must accept deletions. */
-    public void replayDeletions(VolumeId id, CollectionName collection, Iterable<ServerAddress> holders, ServerAddress plain)
+    public void replayDeletions(
+            VolumeId id, CollectionName collection, Iterable<ServerAddress> holders, ServerAddress plain)
             throws StepFailedException {
         Set<Long> keys = new TreeSet<>();
-        for (ServerAddress holder : holders) keys.addAll(RemoteIndex.deletedInShards(servers, new VolumeName(collection, id), holder));
+        for (ServerAddress holder : holders)
+            keys.addAll(RemoteIndex.deletedInShards(servers, new VolumeName(collection, id), holder));
         if (keys.isEmpty()) return;
         BatchDeleteRequest.Builder request = BatchDeleteRequest.newBuilder().setSkipCookieCheck(true);
         for (long key : keys) request.addFileIds(new FileId(id, new NeedleKey(key), new Cookie(0)).toString());
-        BatchDeleteResponse response = servers.invoke("delete files from volume " + id, plain, VolumeServers.LONG_TIMEOUT,
+        BatchDeleteResponse response = servers.invoke(
+                "delete files from volume " + id,
+                plain,
+                VolumeServers.LONG_TIMEOUT,
                 stub -> stub.batchDelete(request.build()));
         for (DeleteResult result : response.getResultsList()) {
             // 304 and 404 mean already deleted.
@@ -121,14 +145,20 @@ public final class ShardedVolumeCheck {
         }
     }
 
-    private void compare(VolumeName volume, ServerAddress plain, ServerAddress holder, boolean deletingReplica) throws StepFailedException {
+    private void compare(VolumeName volume, ServerAddress plain, ServerAddress holder, boolean deletingReplica)
+            throws StepFailedException {
         try (RemoteIndex replica = RemoteIndex.fetch(servers, volume.id(), plain, random);
                 NeedleIndex shards = RemoteIndex.ofShards(servers, volume, holder, random)) {
             IndexDifference difference = deletingReplica
-                    ? IndexDifference.between(replica.entries(), shards) : IndexDifference.between(shards, replica.entries());
+                    ? IndexDifference.between(replica.entries(), shards)
+                    : IndexDifference.between(shards, replica.entries());
             long missing = difference.onlyInFirst() + difference.otherLength();
             if (missing == 0) return;
-            throw new StepFailedException("volume " + volume.id() + " exists both on " + plain + " and as shards, and " + missing + " files are " + (deletingReplica ? "only on that server" : "only in the shards") + " (for example key " + difference.example() + "); nothing was removed. Copy these files to another volume, then remove the unwanted replica" + " or shards");
+            throw new StepFailedException("volume " + volume.id() + " exists both on " + plain + " and as shards, and "
+                    + missing + " files are " + (deletingReplica ? "only on that server" : "only in the shards")
+                    + " (for example key " + difference.example()
+                    + "); nothing was removed. Copy these files to another volume, then remove the unwanted replica"
+                    + " or shards");
         }
     }
 }

@@ -27,6 +27,7 @@ import java.util.random.RandomGenerator;
 public final class StepRunner {
     /** Maximum number of comparisons, since in-sync replicas can appear to differ during a write. */
     private static final int MAX_COMPARISONS = 5;
+
     private static final int IDLE_SECONDS = 1;
 
     private final VolumeServers servers;
@@ -70,7 +71,8 @@ public final class StepRunner {
      *
      * @param cancellation cancels the copy, which fails the step unless the copy had already completed
      */
-    String run(VolumeStep step, BooleanSupplier mayContinue, LongConsumer progress, Cancellation cancellation) throws StepFailedException {
+    String run(VolumeStep step, BooleanSupplier mayContinue, LongConsumer progress, Cancellation cancellation)
+            throws StepFailedException {
         return switch (step) {
             case VolumeStep.Add add -> add(add, progress, cancellation);
             case VolumeStep.Move move -> move(move, mayContinue, progress, cancellation);
@@ -79,7 +81,8 @@ public final class StepRunner {
         };
     }
 
-    private String add(VolumeStep.Add step, LongConsumer progress, Cancellation cancellation) throws StepFailedException {
+    private String add(VolumeStep.Add step, LongConsumer progress, Cancellation cancellation)
+            throws StepFailedException {
         ServerAddress source = step.source().server().address();
         ServerAddress target = step.target().address();
         VolumeDigest digest = copy(step.volume().id(), step.source(), target, progress, cancellation);
@@ -90,18 +93,32 @@ public final class StepRunner {
      * Moves a replica. It is read-only during the move, so that the new replica misses no writes. If this process
      * crashes, both remain, and {@code volume.fix.replication} removes the read-only one.
      */
-    private String move(VolumeStep.Move step, BooleanSupplier mayContinue, LongConsumer progress, Cancellation cancellation)
+    private String move(
+            VolumeStep.Move step, BooleanSupplier mayContinue, LongConsumer progress, Cancellation cancellation)
             throws StepFailedException {
         VolumeId volume = step.volume().id();
         ServerAddress source = step.source().server().address();
         ServerAddress target = step.target().address();
-        VolumeStatusRequest statusRequest = VolumeStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        boolean writable = !servers.invoke("report the status of volume " + volume, source, VolumeServers.SHORT_TIMEOUT,
-                stub -> stub.volumeStatus(statusRequest)).getIsReadOnly();
-        if (isOn(volume, target)) throw new StepFailedException("volume " + volume + " already exists on " + target + "; the plan is stale and must be recomputed");
-        VolumeMarkReadonlyRequest freeze = VolumeMarkReadonlyRequest.newBuilder().setVolumeId(volume.bits()).build();
+        VolumeStatusRequest statusRequest =
+                VolumeStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
+        boolean writable = !servers.invoke(
+                        "report the status of volume " + volume,
+                        source,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeStatus(statusRequest))
+                .getIsReadOnly();
+        if (isOn(volume, target))
+            throw new StepFailedException(
+                    "volume " + volume + " already exists on " + target + "; the plan is stale and must be recomputed");
+        VolumeMarkReadonlyRequest freeze = VolumeMarkReadonlyRequest.newBuilder()
+                .setVolumeId(volume.bits())
+                .build();
         if (writable) {
-            servers.invoke("mark volume " + volume + " read-only", source, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMarkReadonly(freeze));
+            servers.invoke(
+                    "mark volume " + volume + " read-only",
+                    source,
+                    VolumeServers.SHORT_TIMEOUT,
+                    stub -> stub.volumeMarkReadonly(freeze));
         }
         VolumeDigest digest;
         try {
@@ -116,23 +133,37 @@ public final class StepRunner {
     }
 
     /** Rolls back a move: deletes the replica on the target and makes the source writable again. */
-    private void rollBack(VolumeId volume, ServerAddress source, ServerAddress target, boolean writable, BooleanSupplier mayContinue,
+    private void rollBack(
+            VolumeId volume,
+            ServerAddress source,
+            ServerAddress target,
+            boolean writable,
+            BooleanSupplier mayContinue,
             StepFailedException cause) {
         try {
             requireLock(mayContinue, volume, target);
             if (isOn(volume, target)) delete(volume, target);
-            VolumeMarkWritableRequest thaw = VolumeMarkWritableRequest.newBuilder().setVolumeId(volume.bits()).build();
+            VolumeMarkWritableRequest thaw = VolumeMarkWritableRequest.newBuilder()
+                    .setVolumeId(volume.bits())
+                    .build();
             if (!writable) return;
-            servers.invoke("mark volume " + volume + " writable", source, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeMarkWritable(thaw));
+            servers.invoke(
+                    "mark volume " + volume + " writable",
+                    source,
+                    VolumeServers.SHORT_TIMEOUT,
+                    stub -> stub.volumeMarkWritable(thaw));
         } catch (StepFailedException rollbackFailure) {
             cause.addSuppressed(rollbackFailure);
         }
     }
 
-    private VolumeDigest copy(VolumeId volume, VolumeReplica from, ServerAddress target, LongConsumer progress, Cancellation cancellation)
+    private VolumeDigest copy(
+            VolumeId volume, VolumeReplica from, ServerAddress target, LongConsumer progress, Cancellation cancellation)
             throws StepFailedException {
         ServerAddress source = from.server().address();
-        if (isOn(volume, target)) throw new StepFailedException("volume " + volume + " already exists on " + target + "; the plan is stale and must be recomputed");
+        if (isOn(volume, target))
+            throw new StepFailedException(
+                    "volume " + volume + " already exists on " + target + "; the plan is stale and must be recomputed");
         VolumeCopyRequest request = VolumeCopyRequest.newBuilder()
                 .setVolumeId(volume.bits())
                 .setSourceDataNode(source.withBothPorts())
@@ -141,13 +172,16 @@ public final class StepRunner {
                 .build();
         try {
             long lastAppend = cancellation.during(() -> servers.invoke(
-                    "copy volume " + volume + " from " + source, target, VolumeServers.LONG_TIMEOUT,
+                    "copy volume " + volume + " from " + source,
+                    target,
+                    VolumeServers.LONG_TIMEOUT,
                     stub -> receive(stub.volumeCopy(request), progress)));
             return catchUp(volume, source, target, lastAppend);
         } catch (StepFailedException failed) {
             if (!cancellation.isCancelled() || !isOn(volume, target)) throw failed;
             // The copy completed before it could be cancelled, and may be missing later writes.
-            ReplicaReconciler.Result result = reconciler.reconcile(volume, List.of(source, target), ReplicaReconciler.Mode.RECONCILE);
+            ReplicaReconciler.Result result =
+                    reconciler.reconcile(volume, List.of(source, target), ReplicaReconciler.Mode.RECONCILE);
             if (!result.equal()) throw new StepFailedException(result.text());
             return digests.of(volume, target);
         }
@@ -172,9 +206,12 @@ public final class StepRunner {
     private VolumeDigest catchUp(VolumeId volume, ServerAddress source, ServerAddress target, long sinceEpochNanos)
             throws StepFailedException {
         VolumeTailReceiverRequest request = VolumeTailReceiverRequest.newBuilder()
-                .setVolumeId(volume.bits()).setSourceVolumeServer(source.withBothPorts()).setSinceNs(sinceEpochNanos)
-                .setIdleTimeoutSeconds(IDLE_SECONDS).build();
-        for (int comparison = 0;; comparison++) {
+                .setVolumeId(volume.bits())
+                .setSourceVolumeServer(source.withBothPorts())
+                .setSinceNs(sinceEpochNanos)
+                .setIdleTimeoutSeconds(IDLE_SECONDS)
+                .build();
+        for (int comparison = 0; ; comparison++) {
             // Data files are append-only, so equal sizes prove that nothing has changed since the copy, not even a
             // same-length overwrite.
             boolean complete = comparison > 0 || datBytes(volume, source) == datBytes(volume, target);
@@ -182,15 +219,26 @@ public final class StepRunner {
             VolumeDigest targetDigest = digests.of(volume, target);
             if (complete && VolumeDigest.areEqual(List.of(sourceDigest, targetDigest))) return targetDigest;
             if (comparison == MAX_COMPARISONS) {
-                throw new StepFailedException("volume " + volume + " was copied but its replicas differ: " + source + " has " + sourceDigest + ", " + target + " has " + targetDigest + "; run volume.check.disk to reconcile them");
+                throw new StepFailedException(
+                        "volume " + volume + " was copied but its replicas differ: " + source + " has " + sourceDigest
+                                + ", " + target + " has " + targetDigest + "; run volume.check.disk to reconcile them");
             }
-            servers.invoke("tail volume " + volume + " on " + source, target, VolumeServers.LONG_TIMEOUT, stub -> stub.volumeTailReceiver(request));
+            servers.invoke(
+                    "tail volume " + volume + " on " + source,
+                    target,
+                    VolumeServers.LONG_TIMEOUT,
+                    stub -> stub.volumeTailReceiver(request));
         }
     }
 
     private long datBytes(VolumeId volume, ServerAddress server) throws StepFailedException {
-        VolumeSyncStatusRequest request = VolumeSyncStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        return servers.invoke("report the status of volume " + volume, server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeSyncStatus(request))
+        VolumeSyncStatusRequest request =
+                VolumeSyncStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
+        return servers.invoke(
+                        "report the status of volume " + volume,
+                        server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeSyncStatus(request))
                 .getTailOffset();
     }
 
@@ -206,17 +254,24 @@ public final class StepRunner {
         }
         requireLock(mayContinue, volume, surplus);
         delete(volume, surplus);
-        return "removed volume " + volume + " from " + surplus + "; " + step.kept().size() + " replicas remain";
+        return "removed volume " + volume + " from " + surplus + "; "
+                + step.kept().size() + " replicas remain";
     }
 
-    private static void requireLock(BooleanSupplier mayContinue, VolumeId volume, ServerAddress server) throws StepFailedException {
+    private static void requireLock(BooleanSupplier mayContinue, VolumeId volume, ServerAddress server)
+            throws StepFailedException {
         if (mayContinue.getAsBoolean()) return;
-        throw new StepFailedException("admin lock lost; volume " + volume + " was not deleted from " + server + ". Run the command again");
+        throw new StepFailedException(
+                "admin lock lost; volume " + volume + " was not deleted from " + server + ". Run the command again");
     }
 
     private void delete(VolumeId volume, ServerAddress server) throws StepFailedException {
-        VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder().setVolumeId(volume.bits()).setKeepRemoteData(true).build();
-        servers.invoke("delete volume " + volume, server, VolumeServers.LONG_TIMEOUT, stub -> stub.volumeDelete(request));
+        VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder()
+                .setVolumeId(volume.bits())
+                .setKeepRemoteData(true)
+                .build();
+        servers.invoke(
+                "delete volume " + volume, server, VolumeServers.LONG_TIMEOUT, stub -> stub.volumeDelete(request));
     }
 
     /**
@@ -227,7 +282,13 @@ public final class StepRunner {
     private void compare(VolumeId volume, ServerAddress surplus, ServerAddress kept) throws StepFailedException {
         ReplicaReconciler.MissingFiles missing = reconciler.missingFiles(volume, surplus, kept);
         if (missing.count() == 0) return;
-        throw new StepFailedException("not removing volume " + volume + " from " + surplus + ": " + missing.count() + " of its files are missing on " + kept + (missing.files().isEmpty() ? "" : " (for example key " + new NeedleKey(missing.files().getFirst().keyBits()) + ")") + "; run volume.check.disk to reconcile the replicas");
+        throw new StepFailedException("not removing volume " + volume + " from " + surplus + ": " + missing.count()
+                + " of its files are missing on " + kept
+                + (missing.files().isEmpty()
+                        ? ""
+                        : " (for example key "
+                                + new NeedleKey(missing.files().getFirst().keyBits()) + ")")
+                + "; run volume.check.disk to reconcile the replicas");
     }
 
     private boolean isOn(VolumeId volume, ServerAddress server) throws StepFailedException {

@@ -47,7 +47,8 @@ public final class VolumeDigests {
             Map<VolumeId, VolumeDigest> all = new HashMap<>();
             VolumesGrpc.newBlockingStub(channels.to(server))
                     .withDeadlineAfter(VolumeServers.SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .digests(VolumeDigestsRequest.getDefaultInstance()).getVolumesList()
+                    .digests(VolumeDigestsRequest.getDefaultInstance())
+                    .getVolumesList()
                     .forEach(found -> all.put(new VolumeId(found.getVolumeId()), digest(found)));
             return Optional.of(all);
         } catch (StatusRuntimeException failed) {
@@ -89,14 +90,20 @@ public final class VolumeDigests {
      *
      * @return the message, or empty if the server does not support the call
      */
-    Optional<VolumeDigestMessage> message(VolumeId volume, ServerAddress server, boolean requireDataHash) throws StepFailedException {
-        VolumeDigestsRequest request =
-                VolumeDigestsRequest.newBuilder().addVolumeIds(volume.bits()).setRequireDataHash(requireDataHash).build();
+    Optional<VolumeDigestMessage> message(VolumeId volume, ServerAddress server, boolean requireDataHash)
+            throws StepFailedException {
+        VolumeDigestsRequest request = VolumeDigestsRequest.newBuilder()
+                .addVolumeIds(volume.bits())
+                .setRequireDataHash(requireDataHash)
+                .build();
         try {
             servers.requireResponse(server);
             List<VolumeDigestMessage> found = VolumesGrpc.newBlockingStub(channels.to(server))
-                    .withDeadlineAfter((requireDataHash ? VolumeServers.LONG_TIMEOUT : VolumeServers.SHORT_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
-                    .digests(request).getVolumesList();
+                    .withDeadlineAfter(
+                            (requireDataHash ? VolumeServers.LONG_TIMEOUT : VolumeServers.SHORT_TIMEOUT).toMillis(),
+                            TimeUnit.MILLISECONDS)
+                    .digests(request)
+                    .getVolumesList();
             if (found.isEmpty()) {
                 throw new StepFailedException(
                         server + " has no volume " + volume, ErrorCode.VOLUME_NOT_FOUND.asException(Status.NOT_FOUND));
@@ -104,12 +111,17 @@ public final class VolumeDigests {
             return Optional.of(found.getFirst());
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
-            throw new StepFailedException(server + " failed to return the digest of volume " + volume + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new StepFailedException(
+                    server + " failed to return the digest of volume " + volume + ": "
+                            + GrpcStatusText.of(failed.getStatus()),
+                    failed);
         }
     }
 
     private static VolumeDigest digest(VolumeDigestMessage found) {
-        return new VolumeDigest(found.getFiles(), found.getHash(),
+        return new VolumeDigest(
+                found.getFiles(),
+                found.getHash(),
                 found.hasDataHash() ? OptionalLong.of(found.getDataHash()) : OptionalLong.empty());
     }
 }

@@ -18,6 +18,7 @@ public record VolumeServers(RpcChannels channels) {
     public static final Duration SHORT_TIMEOUT = Duration.ofSeconds(30);
     /** Deadline for per-file calls, of which there may be millions. The server has just responded to other calls. */
     static final Duration FILE_TIMEOUT = Duration.ofSeconds(20);
+
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
     /** Deadline for calls that transfer volume data. */
     public static final Duration LONG_TIMEOUT = Duration.ofHours(24);
@@ -35,7 +36,8 @@ public record VolumeServers(RpcChannels channels) {
             return call.apply(VolumeServerGrpc.newBlockingStub(channels.to(server))
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException failed) {
-            throw new StepFailedException(server + " failed to " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new StepFailedException(
+                    server + " failed to " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         }
     }
 

@@ -25,7 +25,10 @@ final class Clusters {
     static StorageServer server(String place, long free) {
         String[] parts = place.split("\\.");
         return new StorageServer(
-                parts[2], ServerAddress.of(parts[2], 8080), "dc" + parts[0], "r" + parts[1],
+                parts[2],
+                ServerAddress.of(parts[2], 8080),
+                "dc" + parts[0],
+                "r" + parts[1],
                 Map.of(DiskType.HDD, new StorageServer.Slots(free, 0)));
     }
 
@@ -40,6 +43,11 @@ final class Clusters {
 
     static ReplicatedVolume volume(int id, String placement, VolumeReplica... replicas) {
         return new ReplicatedVolume(
-                new VolumeId(id), CollectionName.DEFAULT, ReplicaPlacement.parse(placement), Ttl.NONE, List.of(replicas), "");
+                new VolumeId(id),
+                CollectionName.DEFAULT,
+                ReplicaPlacement.parse(placement),
+                Ttl.NONE,
+                List.of(replicas),
+                "");
     }
 }

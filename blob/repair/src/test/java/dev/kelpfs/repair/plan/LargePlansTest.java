@@ -31,7 +31,9 @@ class LargePlansTest {
 
     private static List<StorageServer> servers() {
         int slots = VOLUMES * 4 / SERVERS;
-        return IntStream.range(0, SERVERS).mapToObj(i -> Clusters.server("1." + i % RACKS + ".s" + i, slots)).toList();
+        return IntStream.range(0, SERVERS)
+                .mapToObj(i -> Clusters.server("1." + i % RACKS + ".s" + i, slots))
+                .toList();
     }
 
     /** Places the volumes on the given servers, with each replica one rack after the previous one. */
@@ -40,7 +42,8 @@ class LargePlansTest {
         for (int id = 1; id <= VOLUMES; id++) {
             int copies = id < FIRST_THREE_REPLICA_VOLUME ? 2 : 3;
             VolumeReplica[] replicas = new VolumeReplica[copies];
-            for (int copy = 0; copy < copies; copy++) replicas[copy] = Clusters.replica(servers.get((id * 7 + copy) % used), 1, 1);
+            for (int copy = 0; copy < copies; copy++)
+                replicas[copy] = Clusters.replica(servers.get((id * 7 + copy) % used), 1, 1);
             volumes.add(Clusters.volume(id, copies == 2 ? "010" : "020", replicas));
         }
         return new ClusterView(servers, volumes);
@@ -49,21 +52,34 @@ class LargePlansTest {
     private <T> T timed(String what, Supplier<T> plan) {
         long startNanos = ticker.nanos();
         T result = plan.get();
-        System.out.println(what + " of " + VOLUMES + " volumes: " + ticker.since(startNanos).toMillis() + " ms");
+        System.out.println(what + " of " + VOLUMES + " volumes: "
+                + ticker.since(startNanos).toMillis() + " ms");
         return result;
     }
 
     @Test
     void repairsLostRackWithFewestReplicasFirst() {
         ClusterView whole = cluster(servers(), SERVERS);
-        List<StorageServer> left = whole.servers().stream().filter(server -> !server.rack().equals("r0")).toList();
-        List<ReplicatedVolume> volumes = whole.volumes().stream().map(volume -> new ReplicatedVolume(
-                volume.id(), volume.collection(), volume.placement(), volume.ttl(),
-                volume.replicas().stream().filter(copy -> !copy.server().rack().equals("r0")).toList(), "")).toList();
+        List<StorageServer> left = whole.servers().stream()
+                .filter(server -> !server.rack().equals("r0"))
+                .toList();
+        List<ReplicatedVolume> volumes = whole.volumes().stream()
+                .map(volume -> new ReplicatedVolume(
+                        volume.id(),
+                        volume.collection(),
+                        volume.placement(),
+                        volume.ttl(),
+                        volume.replicas().stream()
+                                .filter(copy -> !copy.server().rack().equals("r0"))
+                                .toList(),
+                        ""))
+                .toList();
 
         List<VolumeStep> plan = timed("repair", () -> RepairPlanner.plan(new ClusterView(left, volumes), _ -> true));
 
-        assertThat(plan).hasSize((int) volumes.stream().filter(volume -> volume.replicas().size() < volume.placement().replicaCount()).count());
+        assertThat(plan).hasSize((int) volumes.stream()
+                .filter(volume -> volume.replicas().size() < volume.placement().replicaCount())
+                .count());
         Map<String, Integer> added = new HashMap<>();
         int copiesBefore = 0;
         for (VolumeStep step : plan) {
@@ -84,12 +100,21 @@ class LargePlansTest {
         List<StorageServer> servers = servers();
         ClusterView uneven = cluster(servers, SERVERS * 3 / 5);
         Map<String, Integer> volumes = new HashMap<>();
-        uneven.volumes().forEach(volume -> volume.servers().forEach(server -> volumes.merge(server.id(), 1, Integer::sum)));
-        List<StorageServer> counted = servers.stream().map(server -> new StorageServer(
-                server.id(), server.address(), server.dataCenter(), server.rack(), Map.of(DiskType.HDD,
-                new StorageServer.Slots(VOLUMES * 8L / SERVERS, volumes.getOrDefault(server.id(), 0))))).toList();
+        uneven.volumes()
+                .forEach(volume -> volume.servers().forEach(server -> volumes.merge(server.id(), 1, Integer::sum)));
+        List<StorageServer> counted = servers.stream()
+                .map(server -> new StorageServer(
+                        server.id(),
+                        server.address(),
+                        server.dataCenter(),
+                        server.rack(),
+                        Map.of(
+                                DiskType.HDD,
+                                new StorageServer.Slots(VOLUMES * 8L / SERVERS, volumes.getOrDefault(server.id(), 0)))))
+                .toList();
 
-        List<VolumeStep> plan = timed("balance", () -> MovePlanner.balance(new ClusterView(counted, uneven.volumes()), _ -> true));
+        List<VolumeStep> plan =
+                timed("balance", () -> MovePlanner.balance(new ClusterView(counted, uneven.volumes()), _ -> true));
 
         assertThat(plan).extracting(step -> step.volume().id()).doesNotHaveDuplicates();
         for (VolumeStep step : plan) {
@@ -97,8 +122,14 @@ class LargePlansTest {
             volumes.merge(move.source().server().id(), -1, Integer::sum);
             volumes.merge(move.target().id(), 1, Integer::sum);
         }
-        int min = servers.stream().mapToInt(server -> volumes.getOrDefault(server.id(), 0)).min().orElseThrow();
-        int max = servers.stream().mapToInt(server -> volumes.getOrDefault(server.id(), 0)).max().orElseThrow();
+        int min = servers.stream()
+                .mapToInt(server -> volumes.getOrDefault(server.id(), 0))
+                .min()
+                .orElseThrow();
+        int max = servers.stream()
+                .mapToInt(server -> volumes.getOrDefault(server.id(), 0))
+                .max()
+                .orElseThrow();
         assertThat(max - min).isLessThanOrEqualTo(2);
     }
 
@@ -106,7 +137,10 @@ class LargePlansTest {
     void evacuatesServerToAllOthers() {
         ClusterView cluster = cluster(servers(), SERVERS);
         StorageServer leaving = cluster.servers().getFirst();
-        List<VolumeId> hosted = cluster.volumes().stream().filter(volume -> volume.isOn(leaving)).map(ReplicatedVolume::id).toList();
+        List<VolumeId> hosted = cluster.volumes().stream()
+                .filter(volume -> volume.isOn(leaving))
+                .map(ReplicatedVolume::id)
+                .toList();
 
         List<VolumeStep> plan = timed("evacuation", () -> MovePlanner.evacuate(cluster, leaving, _ -> true));
 

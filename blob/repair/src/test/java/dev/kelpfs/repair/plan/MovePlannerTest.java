@@ -17,7 +17,11 @@ import org.junit.jupiter.api.Test;
 class MovePlannerTest {
     private static StorageServer server(String name, String rack, long max, long used) {
         return new StorageServer(
-                name, ServerAddress.of(name, 8080), "dc", rack, Map.of(DiskType.HDD, new StorageServer.Slots(max, used)));
+                name,
+                ServerAddress.of(name, 8080),
+                "dc",
+                rack,
+                Map.of(DiskType.HDD, new StorageServer.Slots(max, used)));
     }
 
     @Test
@@ -42,8 +46,11 @@ class MovePlannerTest {
         StorageServer one = server("a", "r1", 10, 2);
         StorageServer other = server("b", "r1", 10, 1);
         ClusterView cluster = new ClusterView(
-                List.of(one, other), List.of(
-                        volume(1, "000", replica(one, 1, 1)), volume(2, "000", replica(one, 1, 1)), volume(3, "000", replica(other, 1, 1))));
+                List.of(one, other),
+                List.of(
+                        volume(1, "000", replica(one, 1, 1)),
+                        volume(2, "000", replica(one, 1, 1)),
+                        volume(3, "000", replica(other, 1, 1))));
 
         assertThat(MovePlanner.balance(cluster, _ -> true)).isEmpty();
     }
@@ -58,7 +65,8 @@ class MovePlannerTest {
         for (int id = 1; id <= 5; id++) volumes.add(volume(id, "000", replica(over, 1, 1)));
 
         assertThat(MovePlanner.balance(new ClusterView(List.of(over, full, almostFull), volumes), _ -> true))
-                .singleElement().satisfies(step -> assertThat(((VolumeStep.Move) step).target()).isEqualTo(almostFull));
+                .singleElement()
+                .satisfies(step -> assertThat(((VolumeStep.Move) step).target()).isEqualTo(almostFull));
     }
 
     @Test
@@ -69,9 +77,13 @@ class MovePlannerTest {
         List<ReplicatedVolume> volumes = new ArrayList<>();
         for (int id = 1; id <= 4; id++) volumes.add(volume(id, "010", replica(full, 1, 1), replica(otherRack, 1, 1)));
 
-        List<VolumeStep> plan = MovePlanner.balance(new ClusterView(List.of(full, sameRack, otherRack), volumes), _ -> true);
+        List<VolumeStep> plan =
+                MovePlanner.balance(new ClusterView(List.of(full, sameRack, otherRack), volumes), _ -> true);
 
-        assertThat(plan).isNotEmpty().allSatisfy(step -> assertThat(((VolumeStep.Move) step).source().server()).isEqualTo(full));
+        assertThat(plan)
+                .isNotEmpty()
+                .allSatisfy(step ->
+                        assertThat(((VolumeStep.Move) step).source().server()).isEqualTo(full));
     }
 
     @Test
@@ -79,12 +91,14 @@ class MovePlannerTest {
         StorageServer leaving = server("a", "r1", 10, 2);
         StorageServer small = server("b", "r1", 1, 0);
         ClusterView cluster = new ClusterView(
-                List.of(leaving, small), List.of(volume(1, "000", replica(leaving, 1, 1)), volume(2, "000", replica(leaving, 1, 1))));
+                List.of(leaving, small),
+                List.of(volume(1, "000", replica(leaving, 1, 1)), volume(2, "000", replica(leaving, 1, 1))));
 
         List<VolumeStep> plan = MovePlanner.evacuate(cluster, leaving, _ -> true);
 
         assertThat(plan.getFirst()).isInstanceOf(VolumeStep.Move.class);
-        assertThat(plan.getLast().describe()).contains("volume 2", "cannot be evacuated from a", "free slots with volume.deleteEmpty");
+        assertThat(plan.getLast().describe())
+                .contains("volume 2", "cannot be evacuated from a", "free slots with volume.deleteEmpty");
     }
 
     @Test
@@ -93,9 +107,12 @@ class MovePlannerTest {
         StorageServer one = server("b", "r1", 10, 1);
         StorageServer other = server("c", "r1", 10, 1);
         ClusterView cluster = new ClusterView(
-                List.of(leaving, one, other), List.of(volume(1, "001", replica(leaving, 1, 1), replica(one, 1, 1), replica(other, 1, 1))));
+                List.of(leaving, one, other),
+                List.of(volume(1, "001", replica(leaving, 1, 1), replica(one, 1, 1), replica(other, 1, 1))));
 
-        assertThat(MovePlanner.evacuate(cluster, leaving, _ -> true)).singleElement().isInstanceOf(VolumeStep.Trim.class);
+        assertThat(MovePlanner.evacuate(cluster, leaving, _ -> true))
+                .singleElement()
+                .isInstanceOf(VolumeStep.Trim.class);
     }
 
     /** Two volumes share an id after two clusters were merged; each holds the only copy of its files. */
@@ -105,7 +122,12 @@ class MovePlannerTest {
         StorageServer other = server("b", "r1", 10, 1);
         ReplicatedVolume twins = volume(1, "000", replica(leaving, 1, 1), replica(other, 1, 1));
         ReplicatedVolume conflicting = new ReplicatedVolume(
-                twins.id(), twins.collection(), twins.placement(), twins.ttl(), twins.replicas(), "they are of different collections");
+                twins.id(),
+                twins.collection(),
+                twins.placement(),
+                twins.ttl(),
+                twins.replicas(),
+                "they are of different collections");
         ClusterView cluster = new ClusterView(List.of(leaving, other), List.of(conflicting));
 
         assertThat(MovePlanner.evacuate(cluster, leaving, _ -> true)).noneMatch(VolumeStep.Trim.class::isInstance);

@@ -47,7 +47,8 @@ class PlacementFitTest {
 
     @Test
     void reportsClusterTooSmallForPlacement() {
-        assertThat(shortfall("001", "1.1.a", "1.2.b")).contains("replication 001 needs 1 racks", "2 servers in one of those racks");
+        assertThat(shortfall("001", "1.1.a", "1.2.b"))
+                .contains("replication 001 needs 1 racks", "2 servers in one of those racks");
         assertThat(shortfall("001", "1.1.a", "1.1.b")).isEmpty();
         assertThat(shortfall("100", "1.1.a", "1.2.b")).contains("needs 2 data centers, but the cluster has 1");
         assertThat(shortfall("010", "1.1.a", "2.2.b")).contains("needs 2 racks in one data center");
@@ -56,7 +57,8 @@ class PlacementFitTest {
     }
 
     private static String shortfall(String placement, String... places) {
-        return PlacementFit.shortfall(ReplicaPlacement.parse(placement), Clusters.servers(places)).orElse("");
+        return PlacementFit.shortfall(ReplicaPlacement.parse(placement), Clusters.servers(places))
+                .orElse("");
     }
 
     private static boolean fits(String placement, String... places) {

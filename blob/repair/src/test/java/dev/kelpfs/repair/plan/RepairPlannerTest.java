@@ -24,7 +24,11 @@ class RepairPlannerTest {
 
     @Test
     void correctVolumesAreNotChanged() {
-        assertThat(plan(List.of(a, b, c), volume(1, "000", replica(a, 3, 7)), volume(2, "001", replica(a, 3, 7), replica(b, 3, 7)))).isEmpty();
+        assertThat(plan(
+                        List.of(a, b, c),
+                        volume(1, "000", replica(a, 3, 7)),
+                        volume(2, "001", replica(a, 3, 7), replica(b, 3, 7))))
+                .isEmpty();
     }
 
     @Test
@@ -49,7 +53,8 @@ class RepairPlannerTest {
     @Test
     void slotsAreReservedOnce() {
         StorageServer small = server("1.1.s", 1);
-        List<VolumeStep> plan = plan(List.of(a, small), volume(1, "001", replica(a, 1, 1)), volume(2, "001", replica(a, 1, 1)));
+        List<VolumeStep> plan =
+                plan(List.of(a, small), volume(1, "001", replica(a, 1, 1)), volume(2, "001", replica(a, 1, 1)));
 
         assertThat(plan.getFirst()).isInstanceOf(VolumeStep.Add.class);
         assertThat(plan.getLast()).isInstanceOf(VolumeStep.Stuck.class);
@@ -58,7 +63,10 @@ class RepairPlannerTest {
 
     @Test
     void repairsVolumesWithFewestReplicasFirst() {
-        List<VolumeStep> plan = plan(List.of(a, b, c), volume(1, "002", replica(a, 1, 1), replica(b, 1, 1)), volume(2, "001", replica(a, 1, 1)));
+        List<VolumeStep> plan = plan(
+                List.of(a, b, c),
+                volume(1, "002", replica(a, 1, 1), replica(b, 1, 1)),
+                volume(2, "001", replica(a, 1, 1)));
 
         assertThat(plan).extracting(step -> step.volume().id()).containsExactly(new VolumeId(2), new VolumeId(1));
     }
@@ -66,19 +74,27 @@ class RepairPlannerTest {
     @Test
     void replacesMisplacedReplicaBeforeRemovingIt() {
         ReplicatedVolume misplaced = volume(3, "010", replica(a, 3, 7), replica(b, 3, 7));
-        assertThat(plan(List.of(a, b, other), misplaced)).singleElement()
-                .isInstanceOfSatisfying(VolumeStep.Add.class, add -> assertThat(add.target()).isEqualTo(other));
+        assertThat(plan(List.of(a, b, other), misplaced))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        VolumeStep.Add.class, add -> assertThat(add.target()).isEqualTo(other));
 
         ReplicatedVolume after = volume(3, "010", replica(a, 3, 7), replica(b, 3, 7), replica(other, 3, 7));
-        assertThat(plan(List.of(a, b, other), after)).singleElement().isInstanceOfSatisfying(VolumeStep.Trim.class, trim -> {
-            assertThat(trim.surplus().server()).isIn(a, b);
-            assertThat(trim.kept()).extracting(copy -> copy.server().id()).contains("d").hasSize(2);
-        });
+        assertThat(plan(List.of(a, b, other), after))
+                .singleElement()
+                .isInstanceOfSatisfying(VolumeStep.Trim.class, trim -> {
+                    assertThat(trim.surplus().server()).isIn(a, b);
+                    assertThat(trim.kept())
+                            .extracting(copy -> copy.server().id())
+                            .contains("d")
+                            .hasSize(2);
+                });
     }
 
     @Test
     void removesStaleReplicaWhenOverReplicated() {
-        List<VolumeStep> plan = plan(List.of(a, b, c), volume(3, "001", replica(a, 30, 100), replica(b, 9, 500), replica(c, 9, 500)));
+        List<VolumeStep> plan =
+                plan(List.of(a, b, c), volume(3, "001", replica(a, 30, 100), replica(b, 9, 500), replica(c, 9, 500)));
 
         assertThat(((VolumeStep.Trim) plan.getFirst()).surplus().server()).isEqualTo(a);
     }
@@ -86,7 +102,11 @@ class RepairPlannerTest {
     @Test
     void leavesConflictingReplicasToOperator() {
         ReplicatedVolume odd = new ReplicatedVolume(
-                new VolumeId(3), CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, List.of(replica(a, 1, 1), replica(b, 1, 1)),
+                new VolumeId(3),
+                CollectionName.DEFAULT,
+                ReplicaPlacement.SINGLE,
+                Ttl.NONE,
+                List.of(replica(a, 1, 1), replica(b, 1, 1)),
                 "two ttls");
 
         assertThat(plan(List.of(a, b), odd)).singleElement().isInstanceOf(VolumeStep.Stuck.class);
@@ -94,8 +114,11 @@ class RepairPlannerTest {
 
     @Test
     void failedPlacementsReportWhatIsMissing() {
-        assertThat(plan(List.of(a, b), volume(3, "010", replica(a, 3, 7))).getFirst().describe())
-                .contains("has 1 of 2 replicas").contains("no other server satisfies the placement");
+        assertThat(plan(List.of(a, b), volume(3, "010", replica(a, 3, 7)))
+                        .getFirst()
+                        .describe())
+                .contains("has 1 of 2 replicas")
+                .contains("no other server satisfies the placement");
     }
 
     private static List<VolumeStep> plan(List<StorageServer> servers, ReplicatedVolume... volumes) {

@@ -37,10 +37,13 @@ class ReplicaDifferencesTest {
         delete(second, 2);
 
         ReplicaDifferences differences = ReplicaDifferences.between(first, second, NEVER_VACUUMED);
-        assertThat(differences.missing()).extracting(ReplicaDifferences.Row::keyBits).containsExactly(1L);
+        assertThat(differences.missing())
+                .extracting(ReplicaDifferences.Row::keyBits)
+                .containsExactly(1L);
         assertThat(differences.deleted()).isEmpty();
         assertThat(ReplicaDifferences.between(second, first, NEVER_VACUUMED).deleted())
-                .extracting(ReplicaDifferences.Row::keyBits).containsExactly(2L);
+                .extracting(ReplicaDifferences.Row::keyBits)
+                .containsExactly(2L);
     }
 
     @Test
@@ -60,7 +63,9 @@ class ReplicaDifferencesTest {
         store(second, 3, 5);
 
         ReplicaDifferences differences = ReplicaDifferences.between(first, second, NEVER_VACUUMED);
-        assertThat(differences.changed()).extracting(ReplicaDifferences.Row::keyBits).containsExactly(1L);
+        assertThat(differences.changed())
+                .extracting(ReplicaDifferences.Row::keyBits)
+                .containsExactly(1L);
         assertThat(differences.missing()).isEmpty();
     }
 }

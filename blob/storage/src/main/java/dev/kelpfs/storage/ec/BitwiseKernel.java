@@ -28,8 +28,9 @@ final class BitwiseKernel implements MatrixKernel {
             for (int bit = 0; bit < Byte.SIZE; bit++) {
                 int in = row;
                 int mask = 1 << bit;
-                columns[row][bit] =
-                        IntStream.range(0, matrix.columns()).filter(column -> (matrix.at(in, column) & mask) != 0).toArray();
+                columns[row][bit] = IntStream.range(0, matrix.columns())
+                        .filter(column -> (matrix.at(in, column) & mask) != 0)
+                        .toArray();
             }
         }
     }
@@ -41,7 +42,8 @@ final class BitwiseKernel implements MatrixKernel {
         for (int from = 0; from < bytes; from += BLOCK_BYTES) {
             int length = Math.min(BLOCK_BYTES, bytes - from);
             for (int column = 0; column < inputs.length; column++) {
-                MemorySegment.copy(MemorySegment.ofArray(inputs[column]), from, MemorySegment.ofArray(block[column]), 0, length);
+                MemorySegment.copy(
+                        MemorySegment.ofArray(inputs[column]), from, MemorySegment.ofArray(block[column]), 0, length);
             }
             for (int row = 0; row < columns.length; row++) {
                 for (int bit = Byte.SIZE - 1; bit >= 0; bit--) doubleAndAdd(sum, block, columns[row][bit]);
@@ -81,7 +83,8 @@ final class BitwiseKernel implements MatrixKernel {
                 yield 5;
             }
         };
-        for (; next + 2 < added.length; next += 3) add(sum, block[added[next]], block[added[next + 1]], block[added[next + 2]]);
+        for (; next + 2 < added.length; next += 3)
+            add(sum, block[added[next]], block[added[next + 1]], block[added[next + 2]]);
         for (; next < added.length; next++) add(sum, block[added[next]]);
     }
 

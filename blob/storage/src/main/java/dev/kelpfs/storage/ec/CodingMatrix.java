@@ -51,7 +51,8 @@ final class CodingMatrix {
         int[][] product = new int[rows()][other.columns()];
         for (int row = 0; row < rows(); row++) {
             for (int column = 0; column < other.columns(); column++) {
-                for (int i = 0; i < columns(); i++) product[row][column] ^= GaloisField.multiply(rows[row][i], other.rows[i][column]);
+                for (int i = 0; i < columns(); i++)
+                    product[row][column] ^= GaloisField.multiply(rows[row][i], other.rows[i][column]);
             }
         }
         return new CodingMatrix(product);

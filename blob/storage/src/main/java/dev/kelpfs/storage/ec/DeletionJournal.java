@@ -27,6 +27,7 @@ final class DeletionJournal {
     /** Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private final LongSet keys = new LongSet();
+
     @GuardedBy("this")
     private final Set<Path> written = new LinkedHashSet<>();
 
@@ -93,7 +94,9 @@ final class DeletionJournal {
     private void complete(Path path) throws IOException {
         LongSet present = new LongSet();
         for (long key : read(disk, path)) present.add(key);
-        long[] missing = Arrays.stream(keys.toArray()).filter(key -> !present.contains(key)).toArray();
+        long[] missing = Arrays.stream(keys.toArray())
+                .filter(key -> !present.contains(key))
+                .toArray();
         if (missing.length == 0 && disk.exists(path)) return;
         ByteBuffer rows = ByteBuffer.allocate(missing.length * Long.BYTES);
         for (long key : missing) rows.putLong(key);

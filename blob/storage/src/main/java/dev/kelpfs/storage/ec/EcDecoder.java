@@ -56,7 +56,8 @@ final class EcDecoder {
         volume.forEachRow((_, key, entry) -> {
             if (!IndexEntry.isLive(entry)) return;
             if (!volume.journal().contains(key)) live[0]++;
-            end[0] = Math.max(end[0],
+            end[0] = Math.max(
+                    end[0],
                     IndexEntry.offset(entry) + volume.parameters().version().recordBytes(IndexEntry.bodyBytes(entry)));
         });
         if (live[0] == 0) return 0;
@@ -121,12 +122,14 @@ final class EcDecoder {
                 .orElseThrow(() -> new IOException(files.dat() + " disappeared during decoding"));
         try {
             if (!plain.readOnly().isWritable()) {
-                throw new IOException("decoded " + plain + " is corrupt: " + plain.readOnly().writeRejection().orElse(""));
+                throw new IOException("decoded " + plain + " is corrupt: "
+                        + plain.readOnly().writeRejection().orElse(""));
             }
             for (long key : volume.deletedKeys()) {
                 DeleteResult result = plain.delete(new NeedleKey(key), Optional.empty(), Durability.PROCESS_DEATH);
                 if (!(result instanceof DeleteResult.Deleted || result instanceof DeleteResult.NotFound)) {
-                    throw new IOException("failed to delete key " + Long.toHexString(key) + " from decoded " + plain + ": " + result);
+                    throw new IOException(
+                            "failed to delete key " + Long.toHexString(key) + " from decoded " + plain + ": " + result);
                 }
             }
         } finally {

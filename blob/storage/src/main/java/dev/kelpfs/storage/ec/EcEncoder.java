@@ -54,7 +54,8 @@ final class EcEncoder {
      * @throws IOException if the volume is writable or unmounted, on a disk error, or on cancellation; all shards are
      *     then deleted
      */
-    void encode(Volume volume, EcFiles files, Map<Integer, EcFiles> shards, long encodeEpochNanos, RandomGenerator random)
+    void encode(
+            Volume volume, EcFiles files, Map<Integer, EcFiles> shards, long encodeEpochNanos, RandomGenerator random)
             throws IOException {
         if (volume.readOnly().isWritable()) throw new IOException(volume + " is writable; mark it read-only first");
         try (PinnedFiles source = volume.pinFiles().orElseThrow(() -> new IOException(volume + " was unmounted"))) {
@@ -62,7 +63,11 @@ final class EcEncoder {
             writeIndex(source, files);
             byte[] run = new byte[RUN_ID_BYTES];
             random.nextBytes(run);
-            writeShards(source.dat(), StripeLayout.ofDataFile(ratio.data(), datBytes, blocks), shards, ByteString.copyFrom(run));
+            writeShards(
+                    source.dat(),
+                    StripeLayout.ofDataFile(ratio.data(), datBytes, blocks),
+                    shards,
+                    ByteString.copyFrom(run));
             volume.markEncoded(new CodingInfo(ratio.data(), ratio.parity(), encodeEpochNanos), datBytes);
         }
     }
@@ -89,13 +94,15 @@ final class EcEncoder {
         return bytes;
     }
 
-    private void writeShards(DiskFile dat, StripeLayout layout, Map<Integer, EcFiles> shards, ByteString run) throws IOException {
+    private void writeShards(DiskFile dat, StripeLayout layout, Map<Integer, EcFiles> shards, ByteString run)
+            throws IOException {
         Set<EcFiles> places = Set.copyOf(shards.values());
         List<ShardWriter> writers = new ArrayList<>();
         try {
             for (int number = 0; number < ratio.total(); number++) {
                 EcFiles place = Objects.requireNonNull(shards.get(number));
-                writers.add(new ShardWriter(disk, place.shard(number), layout.shardBytes(), ShardChecksums.BLOCK_BYTES));
+                writers.add(
+                        new ShardWriter(disk, place.shard(number), layout.shardBytes(), ShardChecksums.BLOCK_BYTES));
             }
             byte[][] data = new byte[ratio.data()][WINDOW_BYTES];
             byte[][] parity = new byte[ratio.parity()][WINDOW_BYTES];
@@ -103,7 +110,8 @@ final class EcEncoder {
             for (long at = 0; at < layout.shardBytes(); ) {
                 if (cancelled.getAsBoolean()) throw new IOException("encoding was cancelled");
                 int bytes = (int) Math.min(WINDOW_BYTES, layout.bytesToBlockEnd(at));
-                for (int shard = 0; shard < data.length; shard++) fill(dat, layout.datOffset(shard, at), data[shard], bytes);
+                for (int shard = 0; shard < data.length; shard++)
+                    fill(dat, layout.datOffset(shard, at), data[shard], bytes);
                 code.encode(data, parity, bytes);
                 for (int shard = 0; shard < ratio.total(); shard++) {
                     writers.get(shard).write(shard < data.length ? data[shard] : parity[shard - data.length], bytes);
@@ -112,8 +120,12 @@ final class EcEncoder {
             }
             for (ShardWriter writer : writers) writer.sync();
             if (layout.shardBytes() > 0) {
-                ShardChecksums checksums = new ShardChecksums(ratio, ShardChecksums.BLOCK_BYTES, layout.shardBytes(),
-                        writers.stream().map(ShardWriter::checksums).toList(), run);
+                ShardChecksums checksums = new ShardChecksums(
+                        ratio,
+                        ShardChecksums.BLOCK_BYTES,
+                        layout.shardBytes(),
+                        writers.stream().map(ShardWriter::checksums).toList(),
+                        run);
                 for (EcFiles place : places) StagedFile.write(disk, place.ecsum(), checksums.encode());
             }
             for (ShardWriter writer : writers) writer.install();

@@ -35,7 +35,8 @@ final class EcFileSearch {
         for (EcDirectory directory : directories) {
             for (String file : disk.list(directory.data())) {
                 int dot = Math.max(0, file.lastIndexOf('.'));
-                if (!file.endsWith(".ecx") && EcFiles.shardNumber(file.substring(dot)).isEmpty()) continue;
+                if (!file.endsWith(".ecx")
+                        && EcFiles.shardNumber(file.substring(dot)).isEmpty()) continue;
                 VolumeName.parse(file.substring(0, dot)).ifPresent(name -> names.put(name.toString(), name));
             }
         }
@@ -91,7 +92,8 @@ final class EcFileSearch {
                 if (bytes == 0 && empty == null) empty = path;
             }
         }
-        if (empty == null) throw new NoSuchFileException("shard index " + name + ".ecx is missing from all data directories");
+        if (empty == null)
+            throw new NoSuchFileException("shard index " + name + ".ecx is missing from all data directories");
         return empty;
     }
 
@@ -108,8 +110,10 @@ final class EcFileSearch {
     EcParameters parameters(VolumeName name) throws IOException {
         EcParameters latest = EcParameters.read(disk, List.of());
         for (EcDirectory directory : directories) {
-            EcParameters found = EcParameters.read(disk, List.of(files(name, directory).vif()));
-            if (found.encodeEpochNanos() > latest.encodeEpochNanos() || (found.datBytes() > 0 && latest.datBytes() == 0)) latest = found;
+            EcParameters found =
+                    EcParameters.read(disk, List.of(files(name, directory).vif()));
+            if (found.encodeEpochNanos() > latest.encodeEpochNanos()
+                    || (found.datBytes() > 0 && latest.datBytes() == 0)) latest = found;
         }
         return latest;
     }

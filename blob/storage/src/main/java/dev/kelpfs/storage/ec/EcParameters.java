@@ -40,9 +40,14 @@ public record EcParameters(
                 .orElseThrow(() -> new IOException(file + " specifies unknown record version " + version));
         CodingInfo coding = info.coding();
         ShardRatio ratio = coding != null && ShardRatio.isValid(coding.dataShards(), coding.parityShards())
-                ? new ShardRatio(coding.dataShards(), coding.parityShards()) : ShardRatio.DEFAULT;
-        return new EcParameters(ratio, records, info.datFileBytes(),
-                coding == null ? 0 : coding.encodeEpochNanos(), info.expireAtEpochSeconds());
+                ? new ShardRatio(coding.dataShards(), coding.parityShards())
+                : ShardRatio.DEFAULT;
+        return new EcParameters(
+                ratio,
+                records,
+                info.datFileBytes(),
+                coding == null ? 0 : coding.encodeEpochNanos(),
+                info.expireAtEpochSeconds());
     }
 
     boolean isExpired(long nowEpochSeconds) {
@@ -51,7 +56,8 @@ public record EcParameters(
 
     /** Returns the layout of the data file across the shards. */
     StripeLayout layout(long shardBytes, BlockSizes blocks) {
-        return datBytes > 0 ? StripeLayout.ofDataFile(ratio.data(), datBytes, blocks)
+        return datBytes > 0
+                ? StripeLayout.ofDataFile(ratio.data(), datBytes, blocks)
                 : StripeLayout.ofShards(ratio.data(), shardBytes, blocks);
     }
 }

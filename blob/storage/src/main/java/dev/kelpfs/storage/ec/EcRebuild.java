@@ -35,7 +35,11 @@ final class EcRebuild {
      * @param expected the shard checksums, if known
      */
     EcRebuild(
-            Disk disk, ShardRatio ratio, StripeLayout layout, Optional<ShardChecksums> expected, ShardSource source,
+            Disk disk,
+            ShardRatio ratio,
+            StripeLayout layout,
+            Optional<ShardChecksums> expected,
+            ShardSource source,
             BooleanSupplier cancelled) {
         this.disk = disk;
         this.ratio = ratio;
@@ -60,11 +64,15 @@ final class EcRebuild {
         int wanted = wantedBits;
         while (wanted != 0) {
             if (Integer.bitCount(from) < ratio.data()) {
-                throw new IOException("volume " + target.name() + " has only " + Integer.bitCount(from) + " intact shards, but a rebuild needs " + ratio.data());
+                throw new IOException("volume " + target.name() + " has only " + Integer.bitCount(from)
+                        + " intact shards, but a rebuild needs " + ratio.data());
             }
             int corrupt = write(target, lowest(from, ratio.data()), wanted);
             if (corrupt == 0) return wanted;
-            LOG.warn("ignoring corrupt shards {} of volume {}", Arrays.toString(ShardBits.numbers(corrupt)), target.name());
+            LOG.warn(
+                    "ignoring corrupt shards {} of volume {}",
+                    Arrays.toString(ShardBits.numbers(corrupt)),
+                    target.name());
             from &= ~corrupt;
             wanted |= corrupt & replaceable;
         }
@@ -90,11 +98,13 @@ final class EcRebuild {
         Arrays.setAll(read, i -> new BlockChecksums(layout.shardBytes(), blockBytes));
         List<ShardWriter> writers = new ArrayList<>();
         try {
-            for (int number : wanted) writers.add(new ShardWriter(disk, target.shard(number), layout.shardBytes(), blockBytes));
+            for (int number : wanted)
+                writers.add(new ShardWriter(disk, target.shard(number), layout.shardBytes(), blockBytes));
             byte[][] inputs = new byte[from.length][WINDOW_BYTES];
             byte[][] outputs = new byte[wanted.length][WINDOW_BYTES];
             for (long at = 0; at < layout.shardBytes(); at += WINDOW_BYTES) {
-                if (cancelled.getAsBoolean()) throw new IOException("rebuild of volume " + target.name() + " was cancelled");
+                if (cancelled.getAsBoolean())
+                    throw new IOException("rebuild of volume " + target.name() + " was cancelled");
                 int bytes = (int) Math.min(WINDOW_BYTES, layout.shardBytes() - at);
                 for (int i = 0; i < from.length; i++) {
                     source.read(from[i], at, ByteBuffer.wrap(inputs[i], 0, bytes));
@@ -121,7 +131,9 @@ final class EcRebuild {
     private void install(EcFiles target, int[] wanted, List<ShardWriter> writers) throws IOException {
         for (int i = 0; i < wanted.length; i++) {
             if (!isExpected(wanted[i], writers.get(i).checksums())) {
-                throw new IOException("shard " + wanted[i] + " of volume " + target.name() + " was rebuilt from intact shards but does not match " + target.ecsum() + "; that file is from another encoder run, remove it and retry");
+                throw new IOException("shard " + wanted[i] + " of volume " + target.name()
+                        + " was rebuilt from intact shards but does not match " + target.ecsum()
+                        + "; that file is from another encoder run, remove it and retry");
             }
             writers.get(i).sync();
         }

@@ -71,7 +71,9 @@ final class EcReceiver {
     /** Returns the id of the encoder run that generated the source's shards, or 0 if unknown. */
     long encodeEpochNanos() throws IOException {
         Optional<byte[]> content = fetchSmallFile(".vif");
-        CodingInfo coding = content.isEmpty() ? null : VolumeInfoFile.parse(content.get(), files.vif()).coding();
+        CodingInfo coding = content.isEmpty()
+                ? null
+                : VolumeInfoFile.parse(content.get(), files.vif()).coding();
         return coding == null ? 0 : coding.encodeEpochNanos();
     }
 
@@ -88,8 +90,10 @@ final class EcReceiver {
     void shard(int number, ShardRatio ratio) throws IOException {
         Path path = files.shard(number);
         Path staged = EcFiles.staged(path);
-        String suffix = path.getFileName().toString().substring(files.name().toString().length());
-        if (!stage(suffix, staged)) throw new IOException("source server has no shard " + number + " of volume " + files.name());
+        String suffix =
+                path.getFileName().toString().substring(files.name().toString().length());
+        if (!stage(suffix, staged))
+            throw new IOException("source server has no shard " + number + " of volume " + files.name());
         boolean installed = false;
         try {
             verify(staged, number, ratio);
@@ -106,14 +110,18 @@ final class EcReceiver {
         if (expected.isEmpty()) return;
         try (DiskFile file = disk.open(staged, Open.READ)) {
             if (file.size() == expected.get().shardBytes()
-                    && Arrays.equals(BlockChecksums.of(file, expected.get().blockBytes()), expected.get().shards().get(number))) return;
+                    && Arrays.equals(
+                            BlockChecksums.of(file, expected.get().blockBytes()),
+                            expected.get().shards().get(number))) return;
         }
-        throw new IOException("checksum mismatch in shard " + number + " of volume " + files.name() + "; the shard is corrupt on the source server");
+        throw new IOException("checksum mismatch in shard " + number + " of volume " + files.name()
+                + "; the shard is corrupt on the source server");
     }
 
     private Optional<byte[]> fetchSmallFile(String suffix) throws IOException {
         // Journals from several servers may be received concurrently.
-        Path staged = EcFiles.staged(files.data().resolve(files.name() + suffix + "." + Thread.currentThread().threadId()));
+        Path staged = EcFiles.staged(files.data()
+                .resolve(files.name() + suffix + "." + Thread.currentThread().threadId()));
         if (!stage(suffix, staged)) return Optional.empty();
         try (DiskFile file = disk.open(staged, Open.READ)) {
             if (file.size() > MAX_SMALL_BYTES) {

@@ -24,10 +24,12 @@ final class EcRemoval {
 
     void remove(VolumeName name, int shardBits) throws IOException {
         boolean shardsRemain = false;
-        for (EcDirectory directory : directories) shardsRemain |= removeShards(new EcFiles(name, directory.data(), directory.index()), shardBits);
+        for (EcDirectory directory : directories)
+            shardsRemain |= removeShards(new EcFiles(name, directory.data(), directory.index()), shardBits);
         // Remaining shards on other disks may still use this directory's index and journal.
         if (shardsRemain) return;
-        for (EcDirectory directory : directories) removeAuxiliaryFiles(new EcFiles(name, directory.data(), directory.index()));
+        for (EcDirectory directory : directories)
+            removeAuxiliaryFiles(new EcFiles(name, directory.data(), directory.index()));
     }
 
     /**
@@ -55,7 +57,8 @@ final class EcRemoval {
 
     /** Returns the shard number of a final or temporary file, or -1 if it is not a shard of this volume. */
     private static int shardOf(VolumeName name, String file) {
-        String finalName = file.endsWith(EcFiles.STAGED) ? file.substring(0, file.length() - EcFiles.STAGED.length()) : file;
+        String finalName =
+                file.endsWith(EcFiles.STAGED) ? file.substring(0, file.length() - EcFiles.STAGED.length()) : file;
         int dot = finalName.lastIndexOf('.');
         if (dot < 0 || !finalName.substring(0, dot).equals(name.toString())) return -1;
         return EcFiles.shardNumber(finalName.substring(dot)).orElse(-1);
@@ -63,7 +66,8 @@ final class EcRemoval {
 
     /** Returns whether a file is left over from a crash while receiving a journal or another small file. */
     private static boolean isReceiveLeftover(VolumeName name, String file) {
-        return file.endsWith(EcFiles.STAGED) && SMALL_FILE_SUFFIXES.stream().anyMatch(suffix -> file.startsWith(name + suffix));
+        return file.endsWith(EcFiles.STAGED)
+                && SMALL_FILE_SUFFIXES.stream().anyMatch(suffix -> file.startsWith(name + suffix));
     }
 
     private void removeAuxiliaryFiles(EcFiles files) throws IOException {

@@ -14,8 +14,15 @@ import java.util.List;
  * @param diskId the index of the directory
  */
 public record EcShardReport(
-        VolumeName name, int shardBits, List<Long> shardBytes, long files, long deletedFiles, DiskType diskType, int diskId,
-        long expireAtEpochSeconds, long encodeEpochNanos) {
+        VolumeName name,
+        int shardBits,
+        List<Long> shardBytes,
+        long files,
+        long deletedFiles,
+        DiskType diskType,
+        int diskId,
+        long expireAtEpochSeconds,
+        long encodeEpochNanos) {
     public EcShardReport {
         shardBytes = List.copyOf(shardBytes);
     }

@@ -23,7 +23,13 @@ public final class EcVolume {
     private final DeletionJournal journal;
     private final AtomicReferenceArray<@Nullable ShardFile> shards = new AtomicReferenceArray<>(ShardRatio.MAX_SHARDS);
 
-    EcVolume(VolumeName name, EcParameters parameters, long shardBytes, BlockSizes blocks, ShardIndex index, DeletionJournal journal) {
+    EcVolume(
+            VolumeName name,
+            EcParameters parameters,
+            long shardBytes,
+            BlockSizes blocks,
+            ShardIndex index,
+            DeletionJournal journal) {
         this.name = name;
         this.parameters = parameters;
         this.layout = parameters.layout(shardBytes, blocks);
@@ -145,13 +151,15 @@ public final class EcVolume {
         }
     }
 
-    @Nullable ShardFile acquire(int number) {
+    @Nullable
+    ShardFile acquire(int number) {
         ShardFile shard = shards.get(number);
         return shard != null && shard.acquire() ? shard : null;
     }
 
     /** Returns a mounted shard without acquiring it, for use in mount changes. */
-    @Nullable ShardFile shard(int number) {
+    @Nullable
+    ShardFile shard(int number) {
         return shards.get(number);
     }
 
@@ -173,7 +181,8 @@ public final class EcVolume {
      *
      * @return the shard, if it was mounted
      */
-    @Nullable ShardFile remove(int number) {
+    @Nullable
+    ShardFile remove(int number) {
         ShardFile shard = shards.getAndSet(number, null);
         if (shard != null) shard.release();
         return shard;

@@ -32,7 +32,8 @@ final class LocalShards implements ShardSource, Closeable {
                 ShardFile file = ShardFile.open(disk, each.files(), each.number(), each.directory());
                 shards.open.put(each.number(), file);
                 if (file.bytes() != shards.shardBytes()) {
-                    throw new IOException(file.path() + " has " + file.bytes() + " bytes, but the volume's other shards have " + shards.shardBytes());
+                    throw new IOException(file.path() + " has " + file.bytes()
+                            + " bytes, but the volume's other shards have " + shards.shardBytes());
                 }
             }
             opened = true;
@@ -53,14 +54,18 @@ final class LocalShards implements ShardSource, Closeable {
 
     /** Returns the files in the directory that holds the most shards. */
     EcFiles directoryWithMostShards() {
-        List<EcFiles> directories = new ArrayList<>(found.stream().map(EcFileSearch.Found::files).distinct().toList());
+        List<EcFiles> directories = new ArrayList<>(
+                found.stream().map(EcFileSearch.Found::files).distinct().toList());
         directories.sort((one, other) -> Integer.bitCount(bitsIn(other)) - Integer.bitCount(bitsIn(one)));
         return directories.getFirst();
     }
 
     /** Returns a bit mask of the shards in one directory. */
     int bitsIn(EcFiles files) {
-        return ShardBits.of(found.stream().filter(each -> each.files().equals(files)).map(EcFileSearch.Found::number).toList());
+        return ShardBits.of(found.stream()
+                .filter(each -> each.files().equals(files))
+                .map(EcFileSearch.Found::number)
+                .toList());
     }
 
     @Override

@@ -13,6 +13,7 @@ public final class ReedSolomon {
     private static final int MAX_CACHED = 256;
     /** Input size at which the bitwise kernel becomes faster than the table kernel. */
     private static final int BITWISE_THRESHOLD_BYTES = 512;
+
     private static final ConcurrentHashMap<ShardRatio, ReedSolomon> CODES = new ConcurrentHashMap<>();
 
     private final ShardRatio ratio;
@@ -57,10 +58,12 @@ public final class ReedSolomon {
             throw new IllegalArgumentException("expected " + ratio.data() + " input shards, got " + from.length);
         }
         if (wanted.length != Integer.bitCount(wantedBits) || ((fromBits | wantedBits) & ~allBits()) != 0) {
-            throw new IllegalArgumentException("invalid shards " + Arrays.toString(ShardBits.numbers(wantedBits)) + " requested from a code with " + ratio.total() + " shards");
+            throw new IllegalArgumentException("invalid shards " + Arrays.toString(ShardBits.numbers(wantedBits))
+                    + " requested from a code with " + ratio.total() + " shards");
         }
         if (kernels.size() > MAX_CACHED) kernels.clear();
-        kernels.computeIfAbsent(new KernelKey(fromBits, wantedBits, bytes >= BITWISE_THRESHOLD_BYTES), this::kernel).multiply(from, wanted, bytes);
+        kernels.computeIfAbsent(new KernelKey(fromBits, wantedBits, bytes >= BITWISE_THRESHOLD_BYTES), this::kernel)
+                .multiply(from, wanted, bytes);
     }
 
     private MatrixKernel kernel(KernelKey sets) {

@@ -10,7 +10,8 @@ public final class ShardBits {
     public static int[] numbers(int bits) {
         int[] numbers = new int[Integer.bitCount(bits)];
         int next = 0;
-        for (int remaining = bits; remaining != 0; remaining &= remaining - 1) numbers[next++] = Integer.numberOfTrailingZeros(remaining);
+        for (int remaining = bits; remaining != 0; remaining &= remaining - 1)
+            numbers[next++] = Integer.numberOfTrailingZeros(remaining);
         return numbers;
     }
 

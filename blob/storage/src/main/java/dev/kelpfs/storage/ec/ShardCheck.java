@@ -59,7 +59,8 @@ public final class ShardCheck {
             ShardFile shard = volume.acquire(number);
             if (shard == null) continue;
             try {
-                Optional<ShardChecksums> expected = ShardChecksums.read(disk, files(shard).ecsum(), volume.parameters().ratio())
+                Optional<ShardChecksums> expected = ShardChecksums.read(
+                                disk, files(shard).ecsum(), volume.parameters().ratio())
                         .filter(sums -> sums.shardBytes() == shard.bytes());
                 if (expected.isEmpty()) unknown |= 1 << number;
                 else compare(shard, expected.get(), limiter, corrupt);
@@ -71,10 +72,12 @@ public final class ShardCheck {
     }
 
     private EcFiles files(ShardFile shard) {
-        return new EcFiles(volume.name(), shard.directory().data(), shard.directory().index());
+        return new EcFiles(
+                volume.name(), shard.directory().data(), shard.directory().index());
     }
 
-    private static void compare(ShardFile shard, ShardChecksums expected, ByteRateLimiter limiter, List<CorruptBlock> corrupt)
+    private static void compare(
+            ShardFile shard, ShardChecksums expected, ByteRateLimiter limiter, List<CorruptBlock> corrupt)
             throws IOException {
         int[] checksums = expected.shards().get(shard.number());
         ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES);

@@ -90,20 +90,33 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
         int data = message.getEcShardConfig().getDataShards();
         int parity = message.getEcShardConfig().getParityShards();
         int blockBytes = message.getBlockSize();
-        boolean known = message.getAlgorithm() == ChecksumAlgorithm.CHECKSUM_CRC32C && message.getGeneration() == 0
-                && blockBytes >= MIN_BLOCK_BYTES && Integer.bitCount(blockBytes) == 1 && ShardRatio.isValid(data, parity);
-        long shardBytes = message.getShardsCount() == 0 ? 0 : message.getShards(0).getCoveredSize();
+        boolean known = message.getAlgorithm() == ChecksumAlgorithm.CHECKSUM_CRC32C
+                && message.getGeneration() == 0
+                && blockBytes >= MIN_BLOCK_BYTES
+                && Integer.bitCount(blockBytes) == 1
+                && ShardRatio.isValid(data, parity);
+        long shardBytes =
+                message.getShardsCount() == 0 ? 0 : message.getShards(0).getCoveredSize();
         boolean complete = message.getShardsCount() == data + parity && shardBytes > 0;
         for (int number = 0; number < message.getShardsCount(); number++) {
             EcShardChecksums shard = message.getShards(number);
-            complete &= shard.getShardId() == number && shard.getCoveredSize() == shardBytes && known
+            complete &= shard.getShardId() == number
+                    && shard.getCoveredSize() == shardBytes
+                    && known
                     && shard.getBlockCrc32C().size() == Integer.BYTES * Math.ceilDiv(shardBytes, blockBytes);
         }
         if (!known || !complete) {
-            throw new IOException(path + " does not contain CRC-32C checksums for every shard exactly once and in order");
+            throw new IOException(
+                    path + " does not contain CRC-32C checksums for every shard exactly once and in order");
         }
-        return new ShardChecksums(new ShardRatio(data, parity), blockBytes, shardBytes,
-                message.getShardsList().stream().map(shard -> unpacked(shard.getBlockCrc32C())).toList(), message.getEncodeUuid());
+        return new ShardChecksums(
+                new ShardRatio(data, parity),
+                blockBytes,
+                shardBytes,
+                message.getShardsList().stream()
+                        .map(shard -> unpacked(shard.getBlockCrc32C()))
+                        .toList(),
+                message.getEncodeUuid());
     }
 
     /** Encodes the file. */
@@ -111,25 +124,37 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
         EcBitrotProtection.Builder message = EcBitrotProtection.newBuilder()
                 .setAlgorithm(ChecksumAlgorithm.CHECKSUM_CRC32C)
                 .setBlockSize(blockBytes)
-                .setEcShardConfig(EcShardConfig.newBuilder().setDataShards(ratio.data()).setParityShards(ratio.parity()))
+                .setEcShardConfig(
+                        EcShardConfig.newBuilder().setDataShards(ratio.data()).setParityShards(ratio.parity()))
                 .setEncodeUuid(run);
         for (int number = 0; number < shards.size(); number++) {
             message.addShards(EcShardChecksums.newBuilder()
-                    .setShardId(number).setCoveredSize(shardBytes).setBlockCrc32C(packed(shards.get(number))));
+                    .setShardId(number)
+                    .setCoveredSize(shardBytes)
+                    .setBlockCrc32C(packed(shards.get(number))));
         }
         ByteBuffer payload = ByteBuffer.wrap(message.build().toByteArray());
         return ByteBuffer.allocate(HEADER_BYTES + payload.remaining())
-                .putInt(MAGIC).putShort(VERSION).putInt(payload.remaining()).putInt(crc(payload.duplicate())).put(payload).flip();
+                .putInt(MAGIC)
+                .putShort(VERSION)
+                .putInt(payload.remaining())
+                .putInt(crc(payload.duplicate()))
+                .put(payload)
+                .flip();
     }
 
     private static int[] unpacked(ByteString packed) {
         int[] checksums = new int[packed.size() / Integer.BYTES];
-        packed.asReadOnlyByteBuffer().order(ByteOrder.LITTLE_ENDIAN).asIntBuffer().get(checksums);
+        packed.asReadOnlyByteBuffer()
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .asIntBuffer()
+                .get(checksums);
         return checksums;
     }
 
     private static ByteString packed(int[] checksums) {
-        ByteBuffer packed = ByteBuffer.allocate(checksums.length * Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer packed =
+                ByteBuffer.allocate(checksums.length * Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         packed.asIntBuffer().put(checksums);
         return ByteString.copyFrom(packed);
     }

@@ -38,7 +38,8 @@ final class ShardDirectories {
         long minFreeBytes = disk.space(main.data()).freeBytes() / MIN_SPACE_DIVISOR;
         for (EcDirectory directory : directories) {
             boolean isEligible = directory.equals(main)
-                    || (directory.diskType().equals(main.diskType()) && disk.space(directory.data()).freeBytes() >= minFreeBytes);
+                    || (directory.diskType().equals(main.diskType())
+                            && disk.space(directory.data()).freeBytes() >= minFreeBytes);
             if (isEligible) counts.put(directory, 0);
         }
         for (EcFileSearch.Found found : search.shards(name, ~shardBits)) {
@@ -50,7 +51,8 @@ final class ShardDirectories {
                     .min(Map.Entry.<EcDirectory, Integer>comparingByValue()
                             .thenComparing(entry -> !entry.getKey().equals(main))
                             .thenComparingInt(entry -> entry.getKey().diskId()))
-                    .orElseThrow().getKey();
+                    .orElseThrow()
+                    .getKey();
             counts.merge(next, 1, Integer::sum);
             chosen.merge(next, 1 << number, (some, more) -> some | more);
         }

@@ -55,7 +55,8 @@ final class ShardIndex implements Closeable {
         try {
             long bytes = file.size();
             if (bytes % IndexRow.BYTES != 0) {
-                throw new IOException(path + " has " + bytes + " bytes, which is not a multiple of " + IndexRow.BYTES + ": the file is truncated or was written by a large-disk build");
+                throw new IOException(path + " has " + bytes + " bytes, which is not a multiple of " + IndexRow.BYTES
+                        + ": the file is truncated or was written by a large-disk build");
             }
             ShardIndex index = new ShardIndex(path, file, bytes / IndexRow.BYTES);
             opened = true;
@@ -140,7 +141,9 @@ final class ShardIndex implements Closeable {
         long offset = (long) number * PAGE_BYTES;
         page.clear().limit((int) Math.min(PAGE_BYTES, rows * IndexRow.BYTES - offset));
         while (page.hasRemaining()) {
-            int got = nonBlocking ? file.readNow(page, offset + page.position()) : file.read(page, offset + page.position());
+            int got = nonBlocking
+                    ? file.readNow(page, offset + page.position())
+                    : file.read(page, offset + page.position());
             if (got == DiskFile.WOULD_BLOCK) return false;
             if (got < 0) throw new IOException(path + " was truncated at offset " + (offset + page.position()));
             if (got == 0 && nonBlocking) return false;

@@ -64,10 +64,12 @@ final class SortedRows {
      *
      * @param keys buffer sized for the counted keys; deletions may leave fewer
      */
-    private long range(long rows, long minKey, long width, long[] keys, long number, IndexFile.Rows action) throws IOException {
+    private long range(long rows, long minKey, long width, long[] keys, long number, IndexFile.Rows action)
+            throws IOException {
         int[] count = {0};
         IndexFile.walk(files.idx(), 0, rows, (_, key, entry) -> {
-            boolean inRange = Long.compareUnsigned(key, minKey) >= 0 && (width == 0 || Long.compareUnsigned(key - minKey, width) < 0);
+            boolean inRange = Long.compareUnsigned(key, minKey) >= 0
+                    && (width == 0 || Long.compareUnsigned(key - minKey, width) < 0);
             if (inRange && isLive(key, entry)) keys[count[0]++] = key ^ Long.MIN_VALUE;
         });
         Arrays.sort(keys, 0, count[0]);

@@ -18,7 +18,8 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
         public static final BlockSizes FORMAT = new BlockSizes(1L << 30, 1L << 20);
 
         public BlockSizes {
-            if (small < 1 || large < small) throw new IllegalArgumentException("invalid block sizes: " + large + " and " + small + " bytes");
+            if (small < 1 || large < small)
+                throw new IllegalArgumentException("invalid block sizes: " + large + " and " + small + " bytes");
         }
     }
 
@@ -26,7 +27,8 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
     public record Range(int shard, long offset, long bytes) {}
 
     public StripeLayout {
-        if (dataShards < 1 || datBytes < 0 || largeRows < 0) throw new IllegalArgumentException("invalid stripe layout for " + datBytes + " bytes");
+        if (dataShards < 1 || datBytes < 0 || largeRows < 0)
+            throw new IllegalArgumentException("invalid stripe layout for " + datBytes + " bytes");
     }
 
     /** Returns the layout for a data file of this length. */
@@ -39,7 +41,8 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
      * ended exactly on a row of large blocks, which is indistinguishable from small ones.
      */
     public static StripeLayout ofShards(int dataShards, long shardBytes, BlockSizes blocks) {
-        return new StripeLayout(dataShards, shardBytes * dataShards, Math.max(0, shardBytes - 1) / blocks.large, blocks);
+        return new StripeLayout(
+                dataShards, shardBytes * dataShards, Math.max(0, shardBytes - 1) / blocks.large, blocks);
     }
 
     /** Returns the length of each shard. */
@@ -51,7 +54,8 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
 
     /** Returns the shard ranges that make up a range of the data file, in order. */
     public List<Range> ranges(long offset, long bytes) {
-        if (offset < 0 || bytes < 0) throw new IllegalArgumentException("invalid range: " + bytes + " bytes at offset " + offset);
+        if (offset < 0 || bytes < 0)
+            throw new IllegalArgumentException("invalid range: " + bytes + " bytes at offset " + offset);
         List<Range> ranges = new ArrayList<>(2);
         for (long at = offset; at < offset + bytes; ) {
             Range piece = rangeAt(at, offset + bytes - at);
@@ -79,7 +83,9 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
      */
     public long bytesToBlockEnd(long inShard) {
         long largeInShard = largeRows * blocks.large;
-        return inShard < largeInShard ? blocks.large - inShard % blocks.large : blocks.small - (inShard - largeInShard) % blocks.small;
+        return inShard < largeInShard
+                ? blocks.large - inShard % blocks.large
+                : blocks.small - (inShard - largeInShard) % blocks.small;
     }
 
     /** Maps an offset in a data shard to the offset in the padded data file. */

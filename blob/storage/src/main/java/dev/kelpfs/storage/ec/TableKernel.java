@@ -13,6 +13,7 @@ final class TableKernel implements MatrixKernel {
 
     /** Indexed by group of four rows, then column, then byte value. */
     private final int[][][] products;
+
     private final int rows;
 
     TableKernel(CodingMatrix matrix) {
@@ -23,7 +24,8 @@ final class TableKernel implements MatrixKernel {
                 int[] table = products[row / OUTPUTS_PER_TABLE][column];
                 int factor = matrix.at(row, column);
                 int shift = row % OUTPUTS_PER_TABLE * Byte.SIZE;
-                for (int value = 0; value < table.length; value++) table[value] |= GaloisField.multiply(factor, value) << shift;
+                for (int value = 0; value < table.length; value++)
+                    table[value] |= GaloisField.multiply(factor, value) << shift;
             }
         }
     }
@@ -36,7 +38,8 @@ final class TableKernel implements MatrixKernel {
             for (int from = 0; from < bytes; from += BLOCK_BYTES) {
                 int length = Math.min(BLOCK_BYTES, bytes - from);
                 Arrays.fill(sums, 0, length, 0);
-                for (int column = 0; column < inputs.length; column++) add(products[group][column], inputs[column], from, length, sums);
+                for (int column = 0; column < inputs.length; column++)
+                    add(products[group][column], inputs[column], from, length, sums);
                 for (int row = first; row < Math.min(rows, first + OUTPUTS_PER_TABLE); row++) {
                     spread(sums, (row - first) * Byte.SIZE, outputs[row], from, length);
                 }

@@ -19,7 +19,8 @@ public final class CompactionLeftovers {
     /** Restores the volume's files to their pre-vacuum or post-vacuum state. Call before opening them. */
     public static void recover(Disk disk, VolumeFiles files) throws IOException {
         boolean committed = disk.exists(files.compactionCommit());
-        if (completeOrRemove(disk, files)) LOG.info("{}: interrupted vacuum was {}", files.dat(), committed ? "completed" : "rolled back");
+        if (completeOrRemove(disk, files))
+            LOG.info("{}: interrupted vacuum was {}", files.dat(), committed ? "completed" : "rolled back");
     }
 
     /**
@@ -41,7 +42,8 @@ public final class CompactionLeftovers {
         }
         syncBoth(disk, files);
         for (Path cache : files.indexCaches()) disk.deleteTree(cache);
-        for (Path leftover : List.of(files.compactedDat(), files.compactedIdx(), files.compactionCommit())) disk.delete(leftover);
+        for (Path leftover : List.of(files.compactedDat(), files.compactedIdx(), files.compactionCommit()))
+            disk.delete(leftover);
         syncBoth(disk, files);
         return true;
     }

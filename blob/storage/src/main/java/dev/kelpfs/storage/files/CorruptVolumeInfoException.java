@@ -9,7 +9,9 @@ public final class CorruptVolumeInfoException extends IOException {
     private static final long serialVersionUID = 1L;
 
     CorruptVolumeInfoException(Path path, String problem, @Nullable Throwable cause) {
-        super("cannot parse " + path + ": " + problem + "; restore it from a copy, or delete it to have it regenerated",
+        super(
+                "cannot parse " + path + ": " + problem
+                        + "; restore it from a copy, or delete it to have it regenerated",
                 cause);
     }
 }

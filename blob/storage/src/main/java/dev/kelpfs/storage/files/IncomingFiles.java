@@ -20,7 +20,10 @@ public final class IncomingFiles {
     private IncomingFiles(Disk disk, VolumeFiles destination) {
         this.disk = disk;
         this.destination = destination;
-        this.staged = new VolumeFiles(destination.name(), destination.dataDirectory().resolve(DIRECTORY), destination.indexDirectory().resolve(DIRECTORY));
+        this.staged = new VolumeFiles(
+                destination.name(),
+                destination.dataDirectory().resolve(DIRECTORY),
+                destination.indexDirectory().resolve(DIRECTORY));
     }
 
     /**

@@ -20,7 +20,8 @@ public final class IndexRelocation {
      */
     public static void run(Disk disk, VolumeFiles from, VolumeFiles to) throws IOException {
         disk.delete(to.stagedIdx());
-        try (DiskFile source = disk.open(from.idx(), Open.READ); DiskFile target = disk.open(to.stagedIdx(), Open.CREATE_NEW)) {
+        try (DiskFile source = disk.open(from.idx(), Open.READ);
+                DiskFile target = disk.open(to.stagedIdx(), Open.CREATE_NEW)) {
             ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
             long copied = 0;
             while (source.read(buffer.clear(), copied) > 0) {

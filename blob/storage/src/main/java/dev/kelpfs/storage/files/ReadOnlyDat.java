@@ -5,7 +5,6 @@ import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
 /**
  * An unmounted volume's data file, opened read-only, with its superblock and record version. The caller must close it.
@@ -19,13 +18,18 @@ public record ReadOnlyDat(DiskFile file, Superblock superblock, RecordVersion ve
      */
     public static ReadOnlyDat open(Disk disk, VolumeFiles files) throws IOException {
         if (!disk.exists(files.dat())) {
-            throw new VolumeRejectedException(files.dat() + " does not exist; check the directory, collection and volume id");
+            throw new VolumeRejectedException(
+                    files.dat() + " does not exist; check the directory, collection and volume id");
         }
         if (disk.exists(files.note())) {
-            throw new VolumeRejectedException(files.note() + " marks an incomplete copy of this volume; copy it again, or start the volume server to remove" + " the leftovers");
+            throw new VolumeRejectedException(files.note()
+                    + " marks an incomplete copy of this volume; copy it again, or start the volume server to remove"
+                    + " the leftovers");
         }
         if (disk.exists(files.compactionCommit())) {
-            throw new VolumeRejectedException(files.compactionCommit() + " marks a vacuum that was interrupted during its commit;" + " start the volume server once or run weed compact to complete it");
+            throw new VolumeRejectedException(
+                    files.compactionCommit() + " marks a vacuum that was interrupted during its commit;"
+                            + " start the volume server once or run weed compact to complete it");
         }
         VolumeInfo info = VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);
         UnsupportedFormats.checkInfo(files, info);
@@ -34,10 +38,13 @@ public record ReadOnlyDat(DiskFile file, Superblock superblock, RecordVersion ve
             Superblock superblock = Superblock.read(dat, files.dat());
             RecordVersion version = RecordVersion.of(info.version()).orElse(superblock.version());
             if (version != superblock.version()) {
-                throw new VolumeRejectedException("version mismatch: " + files.vif() + " has version " + version.number() + ", but the superblock of " + files.dat() + " has version " + superblock.version().number() + "; restore the incorrect file from a copy");
+                throw new VolumeRejectedException("version mismatch: " + files.vif() + " has version "
+                        + version.number() + ", but the superblock of " + files.dat() + " has version "
+                        + superblock.version().number() + "; restore the incorrect file from a copy");
             }
             if (superblock.firstRecordAt() > dat.size()) {
-                throw new VolumeRejectedException(files.dat() + ": the superblock declares " + superblock.extraBytes() + " extra bytes, but the file is only " + dat.size() + " bytes long; restore it from a copy");
+                throw new VolumeRejectedException(files.dat() + ": the superblock declares " + superblock.extraBytes()
+                        + " extra bytes, but the file is only " + dat.size() + " bytes long; restore it from a copy");
             }
             if (info.offsetBytes() == 0) UnsupportedFormats.checkIndexWidth(disk, files, dat);
             return new ReadOnlyDat(dat, superblock, version);

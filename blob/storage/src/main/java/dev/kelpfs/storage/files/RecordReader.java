@@ -26,17 +26,23 @@ public final class RecordReader {
      * @throws CorruptRecordException if it is not the expected record
      */
     public static NeedleMetadata metadata(
-            DiskFile file, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes) throws IOException {
+            DiskFile file, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes)
+            throws IOException {
         int headBytes = headBytes(version);
         ByteBuffer head = ByteBuffer.allocate(headBytes);
         readFully(file, path, head, offset, offset);
         int dataBytes = version == RecordVersion.V1 ? bodyBytes : head.getInt(headBytes - Integer.BYTES);
         int metadataBytes = version == RecordVersion.V1 ? 0 : bodyBytes - Integer.BYTES - dataBytes;
         if (dataBytes < 0 || metadataBytes < 0) {
-            throw new CorruptRecordException(path, offset, "data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of " + bodyBytes + " bytes");
+            throw new CorruptRecordException(
+                    path,
+                    offset,
+                    "data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of " + bodyBytes
+                            + " bytes");
         }
         if (metadataBytes > BUFFER_BYTES) {
-            throw new CorruptRecordException(path, offset, "metadata length of " + metadataBytes + " bytes exceeds the maximum");
+            throw new CorruptRecordException(
+                    path, offset, "metadata length of " + metadataBytes + " bytes exceeds the maximum");
         }
         ByteBuffer rest = ByteBuffer.allocate(metadataBytes + version.tailBytes());
         readFully(file, path, rest, offset + headBytes + dataBytes, offset);
@@ -49,12 +55,14 @@ public final class RecordReader {
      * @throws CorruptRecordException if it is not the expected record or fails its checksum
      */
     public static NeedleMetadata verify(
-            DiskFile file, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes) throws IOException {
+            DiskFile file, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes)
+            throws IOException {
         long recordBytes = version.recordBytes(bodyBytes);
         if (recordBytes <= BUFFER_BYTES) {
             ByteBuffer whole = ByteBuffer.allocate((int) recordBytes - version.paddingBytes(bodyBytes));
             readFully(file, path, whole, offset, offset);
-            return NeedleRecord.parse(whole, version, keyBits, bodyBytes, path, offset).metadata();
+            return NeedleRecord.parse(whole, version, keyBits, bodyBytes, path, offset)
+                    .metadata();
         }
         NeedleMetadata metadata = metadata(file, path, version, offset, keyBits, bodyBytes);
         CRC32C crc = new CRC32C();
@@ -66,8 +74,11 @@ public final class RecordReader {
             crc.update(buffer.flip());
         }
         if (!NeedleChecksum.matches(metadata.checksum(), (int) crc.getValue())) {
-            throw new CorruptRecordException(path, offset, "checksum of key " + Long.toHexString(keyBits) + " is "
-                    + metadata.etag() + ", expected " + NeedleChecksum.etag((int) crc.getValue()));
+            throw new CorruptRecordException(
+                    path,
+                    offset,
+                    "checksum of key " + Long.toHexString(keyBits) + " is " + metadata.etag() + ", expected "
+                            + NeedleChecksum.etag((int) crc.getValue()));
         }
         return metadata.withChecksum((int) crc.getValue());
     }
@@ -77,18 +88,23 @@ public final class RecordReader {
      *
      * @throws CorruptRecordException if no record with this body length starts at the offset, or it fails its checksum
      */
-    public static RawRecord raw(DiskFile file, Path path, RecordVersion version, long offset, int bodyBytes) throws IOException {
+    public static RawRecord raw(DiskFile file, Path path, RecordVersion version, long offset, int bodyBytes)
+            throws IOException {
         long bytes = version.recordBytes(bodyBytes);
         long available = Math.min(bytes, file.size() - offset);
-        boolean plausible = offset >= Superblock.BYTES && offset % RecordVersion.UNIT_BYTES == 0
-                && available >= bytes - version.paddingBytes(bodyBytes) && bytes <= MAX_ARRAY_BYTES;
+        boolean plausible = offset >= Superblock.BYTES
+                && offset % RecordVersion.UNIT_BYTES == 0
+                && available >= bytes - version.paddingBytes(bodyBytes)
+                && bytes <= MAX_ARRAY_BYTES;
         if (plausible) {
             // Check the header before allocating memory for a length that may be wrong.
             ByteBuffer head = ByteBuffer.allocate(NeedleHeader.BYTES);
             readFully(file, path, head, offset, offset);
             plausible = NeedleHeader.decode(head, 0).bodyBytes() == bodyBytes;
         }
-        if (!plausible) throw new CorruptRecordException(path, offset, "no record with a body of " + bodyBytes + " bytes starts at this offset");
+        if (!plausible)
+            throw new CorruptRecordException(
+                    path, offset, "no record with a body of " + bodyBytes + " bytes starts at this offset");
         ByteBuffer whole = ByteBuffer.allocate((int) bytes).limit((int) available);
         readFully(file, path, whole, offset, offset);
         return RawRecord.of(whole.clear(), version, bodyBytes, path, offset);
@@ -110,7 +126,8 @@ public final class RecordReader {
      *
      * @throws CorruptRecordException if the file ends inside the record
      */
-    public static int bodyBytes(DiskFile file, Path path, RecordVersion version, long offset, int inRow) throws IOException {
+    public static int bodyBytes(DiskFile file, Path path, RecordVersion version, long offset, int inRow)
+            throws IOException {
         ByteBuffer header = ByteBuffer.allocate(NeedleHeader.BYTES);
         readFully(file, path, header, offset, offset);
         int inRecord = NeedleHeader.bodyBytes(header, 0);
@@ -118,7 +135,8 @@ public final class RecordReader {
     }
 
     /** Fills the buffer, leaving its position at the limit. */
-    public static void readFully(DiskFile file, Path path, ByteBuffer target, long from, long recordOffset) throws IOException {
+    public static void readFully(DiskFile file, Path path, ByteBuffer target, long from, long recordOffset)
+            throws IOException {
         int start = target.position();
         while (target.hasRemaining()) {
             if (file.read(target, from + target.position() - start) < 0) {

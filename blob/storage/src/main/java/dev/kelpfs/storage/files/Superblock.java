@@ -20,8 +20,10 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
     private static final int MAX_U16 = 0xffff;
 
     public Superblock {
-        if (revision < 0 || revision > MAX_U16) throw new IllegalArgumentException("revision must fit in 16 bits, got " + revision);
-        if (extraBytes < 0 || extraBytes > MAX_U16) throw new IllegalArgumentException("extra length must fit in 16 bits, got " + extraBytes);
+        if (revision < 0 || revision > MAX_U16)
+            throw new IllegalArgumentException("revision must fit in 16 bits, got " + revision);
+        if (extraBytes < 0 || extraBytes > MAX_U16)
+            throw new IllegalArgumentException("extra length must fit in 16 bits, got " + extraBytes);
     }
 
     /** Returns the superblock for a new volume. */
@@ -38,7 +40,8 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
         ByteBuffer head = ByteBuffer.allocate(BYTES);
         while (head.hasRemaining()) {
             if (dat.read(head, head.position()) >= 0) continue;
-            throw new VolumeRejectedException(file + " is too short for a superblock (" + dat.size() + " bytes); delete it if the volume was never used, otherwise restore it from a copy");
+            throw new VolumeRejectedException(file + " is too short for a superblock (" + dat.size()
+                    + " bytes); delete it if the volume was never used, otherwise restore it from a copy");
         }
         return decode(head, file);
     }
@@ -50,10 +53,15 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
      */
     public static Superblock decode(ByteBuffer in, Path file) throws VolumeRejectedException {
         int number = in.get(0) & 0xff;
-        RecordVersion version = RecordVersion.of(number).orElseThrow(() -> new VolumeRejectedException(
-                file + ": invalid superblock version " + number + ", expected 1, 2 or 3; restore the file from a copy"));
-        return new Superblock(version, ReplicaPlacement.fromByte(in.get(1)), Ttl.fromBytes(in.get(2), in.get(3)),
-                in.getShort(4) & MAX_U16, in.getShort(6) & MAX_U16);
+        RecordVersion version = RecordVersion.of(number)
+                .orElseThrow(() -> new VolumeRejectedException(file + ": invalid superblock version " + number
+                        + ", expected 1, 2 or 3; restore the file from a copy"));
+        return new Superblock(
+                version,
+                ReplicaPlacement.fromByte(in.get(1)),
+                Ttl.fromBytes(in.get(2), in.get(3)),
+                in.getShort(4) & MAX_U16,
+                in.getShort(6) & MAX_U16);
     }
 
     /** Returns the superblock for the volume's files after the next vacuum. */
@@ -69,9 +77,12 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
 
     public ByteBuffer encode() {
         return ByteBuffer.allocate(BYTES)
-                .put((byte) version.number()).put((byte) placement.toByte())
-                .put((byte) ttl.count()).put((byte) ttl.unitCode())
-                .putShort((short) revision).putShort((short) 0)
+                .put((byte) version.number())
+                .put((byte) placement.toByte())
+                .put((byte) ttl.count())
+                .put((byte) ttl.unitCode())
+                .putShort((short) revision)
+                .putShort((short) 0)
                 .flip();
     }
 

@@ -69,7 +69,8 @@ public final class Tombstones {
      * @param revision the volume's compaction revision
      * @return empty if there are none for the volume's current state, for example because other software vacuumed it
      */
-    public static Optional<Tombstones> read(Disk disk, VolumeFiles files, DiskFile dat, int revision) throws IOException {
+    public static Optional<Tombstones> read(Disk disk, VolumeFiles files, DiskFile dat, int revision)
+            throws IOException {
         if (revision == 0) return Optional.of(NONE);
         try (DiskFile file = disk.open(files.tombstones(), Open.READ)) {
             long size = file.size();
@@ -98,7 +99,9 @@ public final class Tombstones {
         ByteBuffer bytes = content.slice();
         CRC32C crc = new CRC32C();
         crc.update(bytes.slice(0, HEADER_BYTES + keyBytes));
-        if (bytes.getInt(0) != MAGIC || bytes.getInt(4) != revision || bytes.getInt(HEADER_BYTES + keyBytes) != (int) crc.getValue()) {
+        if (bytes.getInt(0) != MAGIC
+                || bytes.getInt(4) != revision
+                || bytes.getInt(HEADER_BYTES + keyBytes) != (int) crc.getValue()) {
             return Optional.empty();
         }
         long[] keys = new long[keyBytes / Long.BYTES];
@@ -113,13 +116,19 @@ public final class Tombstones {
      * @param revision the compaction revision after the vacuum
      * @param datBytes length of the data file at the end of the vacuum
      */
-    public static void write(Disk disk, VolumeFiles files, long[] sortedKeys, int revision, long datBytes, long vacuumEpochNanos)
+    public static void write(
+            Disk disk, VolumeFiles files, long[] sortedKeys, int revision, long datBytes, long vacuumEpochNanos)
             throws IOException {
         Path staged = files.stagedTombstones();
         disk.delete(staged);
-        try (DiskFile dat = disk.open(files.dat(), Open.READ); DiskFile file = disk.open(staged, Open.CREATE_NEW)) {
+        try (DiskFile dat = disk.open(files.dat(), Open.READ);
+                DiskFile file = disk.open(staged, Open.CREATE_NEW)) {
             ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-            buffer.putInt(MAGIC).putInt(revision).putLong(datBytes).putInt(identity(dat, files.dat(), datBytes)).putLong(vacuumEpochNanos)
+            buffer.putInt(MAGIC)
+                    .putInt(revision)
+                    .putLong(datBytes)
+                    .putInt(identity(dat, files.dat(), datBytes))
+                    .putLong(vacuumEpochNanos)
                     .putInt(0);
             CRC32C crc = new CRC32C();
             long written = 0;

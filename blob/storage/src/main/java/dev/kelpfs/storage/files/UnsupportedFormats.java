@@ -21,7 +21,9 @@ public final class UnsupportedFormats {
      */
     public static void checkInfo(VolumeFiles files, VolumeInfo info) throws VolumeRejectedException {
         if (info.remoteFiles() > 0) {
-            throw new VolumeRejectedException(files.vif() + ": this volume's data is in a remote tier, which this release does not support;" + " download it using the server that uploaded it");
+            throw new VolumeRejectedException(
+                    files.vif() + ": this volume's data is in a remote tier, which this release does not support;"
+                            + " download it using the server that uploaded it");
         }
         if (info.offsetBytes() != 0 && info.offsetBytes() != VolumeInfo.OFFSET_BYTES) {
             throw largeIndex(files.vif(), info.offsetBytes());
@@ -40,13 +42,19 @@ public final class UnsupportedFormats {
             checkInfo(files, info);
             checkNoShards(disk, files);
             if (info.erasureCoded()) {
-                throw new VolumeRejectedException(files.vif() + ": leftover of an erasure-coded volume with shards on other servers;" + " delete the file after confirming that the shards exist");
+                throw new VolumeRejectedException(
+                        files.vif() + ": leftover of an erasure-coded volume with shards on other servers;"
+                                + " delete the file after confirming that the shards exist");
             }
         } catch (CorruptVolumeInfoException corrupt) {
-            throw new VolumeRejectedException(corrupt.getMessage() + "; the data file is also missing, so the location of the data is unknown;" + " restore the files from a copy or delete them");
+            throw new VolumeRejectedException(
+                    corrupt.getMessage() + "; the data file is also missing, so the location of the data is unknown;"
+                            + " restore the files from a copy or delete them");
         }
         if (disk.exists(files.idx()) && disk.size(files.idx()) > 0) {
-            throw new VolumeRejectedException(files.idx() + " is not empty, but " + files.dat() + " is missing; mount its disk or restore it from a copy, or delete the index file if the volume" + " is no longer needed");
+            throw new VolumeRejectedException(files.idx() + " is not empty, but " + files.dat()
+                    + " is missing; mount its disk or restore it from a copy, or delete the index file if the volume"
+                    + " is no longer needed");
         }
     }
 
@@ -56,13 +64,15 @@ public final class UnsupportedFormats {
         }
         String shard = files.name() + ".ec";
         for (String file : disk.list(files.dataDirectory())) {
-            if (!file.startsWith(shard) || !SHARD.matcher(file.substring(shard.length())).matches()) continue;
+            if (!file.startsWith(shard)
+                    || !SHARD.matcher(file.substring(shard.length())).matches()) continue;
             throw erasureCoded(files.dataDirectory().resolve(file));
         }
     }
 
     private static VolumeRejectedException erasureCoded(Path path) {
-        return new VolumeRejectedException(path + ": the volume is erasure-coded; run ec.decode to convert it to a regular volume");
+        return new VolumeRejectedException(
+                path + ": the volume is erasure-coded; run ec.decode to convert it to a regular volume");
     }
 
     /**
@@ -78,6 +88,8 @@ public final class UnsupportedFormats {
     }
 
     private static VolumeRejectedException largeIndex(Path path, int offsetBytes) {
-        return new VolumeRejectedException(path + ": the index uses " + offsetBytes + "-byte offsets (large-disk build), but this server supports only " + VolumeInfo.OFFSET_BYTES + "-byte offsets; serve the volume with the server that wrote it");
+        return new VolumeRejectedException(path + ": the index uses " + offsetBytes
+                + "-byte offsets (large-disk build), but this server supports only " + VolumeInfo.OFFSET_BYTES
+                + "-byte offsets; serve the volume with the server that wrote it");
     }
 }

@@ -35,20 +35,44 @@ public record VolumeInfo(
     }
 
     public VolumeInfo withReadOnly(boolean readOnly, boolean canDelete, long expireAtEpochSeconds) {
-        return new VolumeInfo(remoteFiles, version, replication, offsetBytes, datFileBytes, expireAtEpochSeconds,
-                readOnly, readOnly && canDelete, coding);
+        return new VolumeInfo(
+                remoteFiles,
+                version,
+                replication,
+                offsetBytes,
+                datFileBytes,
+                expireAtEpochSeconds,
+                readOnly,
+                readOnly && canDelete,
+                coding);
     }
 
     /** Returns a copy with a replica placement that overrides the superblock's. */
     public VolumeInfo withReplication(String digits) {
-        return new VolumeInfo(remoteFiles, version, digits, offsetBytes, datFileBytes, expireAtEpochSeconds, readOnly, readOnlyCanDelete,
+        return new VolumeInfo(
+                remoteFiles,
+                version,
+                digits,
+                offsetBytes,
+                datFileBytes,
+                expireAtEpochSeconds,
+                readOnly,
+                readOnlyCanDelete,
                 coding);
     }
 
     /** Returns a copy that records the erasure coding of a data file of the given length. */
     public VolumeInfo withCoding(CodingInfo newCoding, int recordVersion, long datBytes, long expireAtEpochSeconds) {
-        return new VolumeInfo(remoteFiles, recordVersion, replication, offsetBytes, datBytes, expireAtEpochSeconds, readOnly,
-                readOnlyCanDelete, newCoding);
+        return new VolumeInfo(
+                remoteFiles,
+                recordVersion,
+                replication,
+                offsetBytes,
+                datBytes,
+                expireAtEpochSeconds,
+                readOnly,
+                readOnlyCanDelete,
+                newCoding);
     }
 
     /** Returns whether the volume has been encoded into shards. */

@@ -4,7 +4,6 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.needle.RecordVersion;
-import dev.kelpfs.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -39,8 +38,17 @@ public final class VolumeInfoFile {
     private static final JsonFactory JSON = new JsonFactory();
 
     /** Fields that any writer aware of them always emits, regardless of value. */
-    private static final Set<String> NAMES = Set.of("files", "version", "replication", "bytesOffset", "datFileSize", "expireAtSec",
-            "readOnly", "ecShardConfig", "readOnlyCanDelete");
+    private static final Set<String> NAMES = Set.of(
+            "files",
+            "version",
+            "replication",
+            "bytesOffset",
+            "datFileSize",
+            "expireAtSec",
+            "readOnly",
+            "ecShardConfig",
+            "readOnlyCanDelete");
+
     private static final Map<String, String> ALIASES = Map.ofEntries(
             Map.entry("bytes_offset", "bytesOffset"), Map.entry("BytesOffset", "bytesOffset"),
             Map.entry("dat_file_size", "datFileSize"), Map.entry("expire_at_sec", "expireAtSec"),
@@ -73,7 +81,8 @@ public final class VolumeInfoFile {
         try (DiskFile file = disk.open(path, Open.READ)) {
             long size = file.size();
             if (size == 0) return Optional.empty();
-            if (size > MAX_BYTES) throw new CorruptVolumeInfoException(path, "file is unexpectedly large (" + size + " bytes)", null);
+            if (size > MAX_BYTES)
+                throw new CorruptVolumeInfoException(path, "file is unexpectedly large (" + size + " bytes)", null);
             ByteBuffer text = ByteBuffer.allocate((int) size);
             RecordReader.readFully(file, path, text, 0, 0);
             Parsed cached = last;
@@ -94,7 +103,8 @@ public final class VolumeInfoFile {
      */
     public static VolumeInfo parse(byte[] json, Path path) throws CorruptVolumeInfoException {
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
-            if (in.nextToken() != JsonToken.START_OBJECT) throw new CorruptVolumeInfoException(path, "not a JSON object", null);
+            if (in.nextToken() != JsonToken.START_OBJECT)
+                throw new CorruptVolumeInfoException(path, "not a JSON object", null);
             Members members = new Members();
             while (in.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = in.currentName();
@@ -105,7 +115,9 @@ public final class VolumeInfoFile {
             members.checkFieldNames(path);
             return members.info();
         } catch (JacksonException | NumberFormatException malformed) {
-            throw new CorruptVolumeInfoException(path, String.valueOf(malformed.getMessage()).lines().findFirst().orElse(""),
+            throw new CorruptVolumeInfoException(
+                    path,
+                    String.valueOf(malformed.getMessage()).lines().findFirst().orElse(""),
                     malformed);
         }
     }
@@ -125,17 +137,21 @@ public final class VolumeInfoFile {
 
     /** Formats the info as JSON. Volumes with remote files are never written. */
     public static String format(VolumeInfo info) {
-        if (info.remoteFiles() > 0) throw new IllegalArgumentException("cannot write volume info with remote files: " + info);
+        if (info.remoteFiles() > 0)
+            throw new IllegalArgumentException("cannot write volume info with remote files: " + info);
         // Concatenate manually, because String.format would load the locale's decimal symbols on every startup.
-        return String.join(",", "{" + member("files", "[]"),
-                member("version", info.version()),
-                member("replication", quoted(info.replication())),
-                member("bytesOffset", info.offsetBytes()),
-                member("datFileSize", quoted(info.datFileBytes())),
-                member("expireAtSec", quoted(info.expireAtEpochSeconds())),
-                member("readOnly", info.readOnly()),
-                member("ecShardConfig", coding(info.coding())),
-                member("readOnlyCanDelete", info.readOnlyCanDelete())) + "\n}";
+        return String.join(
+                        ",",
+                        "{" + member("files", "[]"),
+                        member("version", info.version()),
+                        member("replication", quoted(info.replication())),
+                        member("bytesOffset", info.offsetBytes()),
+                        member("datFileSize", quoted(info.datFileBytes())),
+                        member("expireAtSec", quoted(info.expireAtEpochSeconds())),
+                        member("readOnly", info.readOnly()),
+                        member("ecShardConfig", coding(info.coding())),
+                        member("readOnlyCanDelete", info.readOnlyCanDelete()))
+                + "\n}";
     }
 
     private static String coding(@Nullable CodingInfo coding) {
@@ -180,7 +196,7 @@ public final class VolumeInfoFile {
                 case "readOnly" -> readOnly = booleanValue(in);
                 case "readOnlyCanDelete" -> canDelete = booleanValue(in);
                 case "ecShardConfig" -> coding = in.currentToken() == JsonToken.START_OBJECT ? coding(in) : null;
-                default -> { } // A newer schema may add fields.
+                default -> {} // A newer schema may add fields.
             }
         }
 
@@ -194,12 +210,25 @@ public final class VolumeInfoFile {
             missing.removeAll(known);
             if (unknown.isEmpty() || missing.isEmpty()) return;
             String names = String.join(", ", unknown);
-            throw new CorruptVolumeInfoException(path, "corrupt field name: unknown fields " + names.substring(0, Math.min(MAX_NAMES_CHARACTERS, names.length())) + ", missing fields " + String.join(", ", missing), null);
+            throw new CorruptVolumeInfoException(
+                    path,
+                    "corrupt field name: unknown fields "
+                            + names.substring(0, Math.min(MAX_NAMES_CHARACTERS, names.length())) + ", missing fields "
+                            + String.join(", ", missing),
+                    null);
         }
 
         VolumeInfo info() {
-            return new VolumeInfo(remoteFiles, version, replication, offsetBytes, datFileBytes, expireAt,
-                    readOnly, canDelete, coding);
+            return new VolumeInfo(
+                    remoteFiles,
+                    version,
+                    replication,
+                    offsetBytes,
+                    datFileBytes,
+                    expireAt,
+                    readOnly,
+                    canDelete,
+                    coding);
         }
 
         private static CodingInfo coding(JsonParser in) {
@@ -233,7 +262,8 @@ public final class VolumeInfoFile {
             return switch (in.currentToken()) {
                 case VALUE_TRUE -> true;
                 case VALUE_FALSE, VALUE_NULL -> false;
-                case null, default -> throw new NumberFormatException("expected true or false, found " + in.getString());
+                case null, default ->
+                    throw new NumberFormatException("expected true or false, found " + in.getString());
             };
         }
 

@@ -20,8 +20,8 @@ public record VolumeName(CollectionName collection, VolumeId id) {
             String digits = underscore > 0 ? base.substring(underscore + 1) : base;
             VolumeId id = VolumeId.parse(digits);
             if (!id.toString().equals(digits)) return Optional.empty();
-            CollectionName collection = underscore > 0
-                    ? new CollectionName(base.substring(0, underscore)) : CollectionName.DEFAULT;
+            CollectionName collection =
+                    underscore > 0 ? new CollectionName(base.substring(0, underscore)) : CollectionName.DEFAULT;
             return Optional.of(new VolumeName(collection, id));
         } catch (IllegalArgumentException noVolume) {
             return Optional.empty();

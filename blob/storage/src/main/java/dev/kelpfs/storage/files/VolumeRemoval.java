@@ -32,11 +32,13 @@ public final class VolumeRemoval {
         if (hasShards(disk, files)) {
             VolumeInfo info = VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);
             // The volume must be writable if it is later decoded from its shards.
-            if (info.readOnly()) VolumeInfoFile.write(disk, files.vif(), info.withReadOnly(false, false, info.expireAtEpochSeconds()));
+            if (info.readOnly())
+                VolumeInfoFile.write(disk, files.vif(), info.withReadOnly(false, false, info.expireAtEpochSeconds()));
         } else {
             paths.add(files.vif());
         }
-        paths.addAll(List.of(files.compactedDat(), files.compactionCommit(), files.tombstones(), files.stagedTombstones()));
+        paths.addAll(
+                List.of(files.compactedDat(), files.compactionCommit(), files.tombstones(), files.stagedTombstones()));
         paths.addAll(leftovers(disk, files));
         for (Path path : paths) disk.deleteTree(path);
         disk.syncDirectory(files.dataDirectory());
@@ -46,11 +48,14 @@ public final class VolumeRemoval {
 
     private static boolean hasShards(Disk disk, VolumeFiles files) throws IOException {
         String shard = files.name() + ".ec";
-        return disk.list(files.dataDirectory()).stream().anyMatch(file -> file.startsWith(shard) && !file.endsWith(".tmp"));
+        return disk.list(files.dataDirectory()).stream()
+                .anyMatch(file -> file.startsWith(shard) && !file.endsWith(".tmp"));
     }
 
     private static void mark(Disk disk, VolumeFiles files) throws IOException {
-        if (disk.exists(files.note()) || (!disk.exists(files.idx()) && !disk.exists(files.indexBesideData().idx()))) return;
+        if (disk.exists(files.note())
+                || (!disk.exists(files.idx())
+                        && !disk.exists(files.indexBesideData().idx()))) return;
         try {
             disk.open(files.note(), Open.CREATE).close();
         } catch (DiskFullException full) {

@@ -45,7 +45,8 @@ final class BackgroundIndexLoader {
      * @param observer called for each row on the background thread
      * @return null if memory or threads are exhausted, in which case the caller must do the work itself
      */
-    static @Nullable BackgroundIndexLoader start(NeedleIndex index, RowBatch.Observer observer, int maxRows, ThreadFactory threads) {
+    static @Nullable BackgroundIndexLoader start(
+            NeedleIndex index, RowBatch.Observer observer, int maxRows, ThreadFactory threads) {
         try {
             BackgroundIndexLoader started = new BackgroundIndexLoader(index, observer, maxRows, threads);
             started.thread.start();

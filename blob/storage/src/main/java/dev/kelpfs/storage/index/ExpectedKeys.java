@@ -35,7 +35,8 @@ public final class ExpectedKeys {
                 int at = (int) (number - first);
                 keys[at] = keyBits;
                 // Keys are assigned in ascending order, so a key that is not larger than recent ones is a repeat.
-                boolean isLarger = at < MAX_REORDER_ROWS || Long.compareUnsigned(keyBits, keys[at - MAX_REORDER_ROWS]) > 0;
+                boolean isLarger =
+                        at < MAX_REORDER_ROWS || Long.compareUnsigned(keyBits, keys[at - MAX_REORDER_ROWS]) > 0;
                 if (IndexEntry.isLive(entry) && isLarger) fresh[0]++;
             });
         }

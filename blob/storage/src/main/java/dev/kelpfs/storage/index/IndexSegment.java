@@ -22,6 +22,7 @@ final class IndexSegment {
     private long prefix;
     /** Replaced atomically when the segment grows, so that a reader sees either the old or the new array. */
     private int[] chunks;
+
     private int count;
 
     /**
@@ -197,8 +198,11 @@ final class IndexSegment {
         count = packed.count - first;
         for (int i = 0; i < count; i++) {
             int from = first + i;
-            slots.move(packed.chunks[from / SlotStore.CHUNK_SLOTS], from % SlotStore.CHUNK_SLOTS,
-                    chunks[i / SlotStore.CHUNK_SLOTS], i % SlotStore.CHUNK_SLOTS);
+            slots.move(
+                    packed.chunks[from / SlotStore.CHUNK_SLOTS],
+                    from % SlotStore.CHUNK_SLOTS,
+                    chunks[i / SlotStore.CHUNK_SLOTS],
+                    i % SlotStore.CHUNK_SLOTS);
         }
         spread(slots);
     }
@@ -242,7 +246,8 @@ final class IndexSegment {
         int to = capacity();
         for (int i = chunks.length - 1; i >= 0; i--) {
             for (int slot = SlotStore.CHUNK_SLOTS - 1; slot >= 0; slot--) {
-                if (slots.entry(chunks[i], slot) != IndexEntry.ABSENT) move(slots, i * SlotStore.CHUNK_SLOTS + slot, --to);
+                if (slots.entry(chunks[i], slot) != IndexEntry.ABSENT)
+                    move(slots, i * SlotStore.CHUNK_SLOTS + slot, --to);
             }
         }
     }
@@ -251,15 +256,19 @@ final class IndexSegment {
         int to = 0;
         for (int i = 0; i < chunks.length; i++) {
             for (int slot = 0; slot < SlotStore.CHUNK_SLOTS; slot++) {
-                if (slots.entry(chunks[i], slot) != IndexEntry.ABSENT) move(slots, i * SlotStore.CHUNK_SLOTS + slot, to++);
+                if (slots.entry(chunks[i], slot) != IndexEntry.ABSENT)
+                    move(slots, i * SlotStore.CHUNK_SLOTS + slot, to++);
             }
         }
     }
 
     private void move(SlotStore slots, int from, int to) {
         if (from == to) return;
-        slots.move(chunks[from / SlotStore.CHUNK_SLOTS], from % SlotStore.CHUNK_SLOTS,
-                chunks[to / SlotStore.CHUNK_SLOTS], to % SlotStore.CHUNK_SLOTS);
+        slots.move(
+                chunks[from / SlotStore.CHUNK_SLOTS],
+                from % SlotStore.CHUNK_SLOTS,
+                chunks[to / SlotStore.CHUNK_SLOTS],
+                to % SlotStore.CHUNK_SLOTS);
     }
 
     private int capacity() {

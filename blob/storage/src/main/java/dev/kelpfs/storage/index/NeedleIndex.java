@@ -62,7 +62,8 @@ public final class NeedleIndex implements AutoCloseable {
         directory = new IndexSegment[1 << depth];
         segments = directory.length;
         try {
-            for (int i = 0; i < directory.length; i++) directory[i] = new IndexSegment(slots, depth, i, (int) (expected >>> depth));
+            for (int i = 0; i < directory.length; i++)
+                directory[i] = new IndexSegment(slots, depth, i, (int) (expected >>> depth));
         } catch (RuntimeException | Error failed) {
             slots.close();
             throw failed;

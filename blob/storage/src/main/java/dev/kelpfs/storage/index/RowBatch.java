@@ -11,13 +11,15 @@ import org.jspecify.annotations.Nullable;
 public final class RowBatch implements AutoCloseable {
     private static final int MAX_PARTS_BITS = 11;
     private static final int ROWS_PER_PART = 256;
-    private static final ThreadFactory THREADS = Thread.ofPlatform().name("kelp-index-load").daemon().factory();
+    private static final ThreadFactory THREADS =
+            Thread.ofPlatform().name("kelp-index-load").daemon().factory();
 
     private final NeedleIndex index;
     private final Observer observer;
     private final int partsBits;
     /** Each part's rows are contiguous, starting at the part number times {@link #ROWS_PER_PART}. */
     private final long[] keys;
+
     private final long[] entries;
     private final int[] counts;
     private final @Nullable BackgroundIndexLoader backgroundLoader;

@@ -18,7 +18,8 @@ public final class RowCursor {
     public RowCursor(DiskFile file) throws IOException {
         this.file = file;
         this.rows = file.size() / IndexRow.BYTES;
-        this.chunk = ByteBuffer.allocate(Math.clamp(rows, 1, CHUNK_ROWS) * IndexRow.BYTES).limit(0);
+        this.chunk = ByteBuffer.allocate(Math.clamp(rows, 1, CHUNK_ROWS) * IndexRow.BYTES)
+                .limit(0);
     }
 
     /** Advances to the next row, or returns false if there is none. */

@@ -21,6 +21,7 @@ public final class RowsByOffset {
      * flipped so that signed comparison sorts them correctly.
      */
     private final long[] found;
+
     private final ByteBuffer row = ByteBuffer.allocate(IndexRow.BYTES);
     private int count;
     private long lowest = Long.MIN_VALUE;
@@ -55,7 +56,7 @@ public final class RowsByOffset {
         }
         if (rows >>> Integer.SIZE != 0) throw new IOException("unsorted index file is too large: " + rows + " rows");
         RowsByOffset sorted = new RowsByOffset(idx, rows, batchRows);
-        while (sorted.nextBatch(visitor)) { }
+        while (sorted.nextBatch(visitor)) {}
     }
 
     private static boolean isAscending(DiskFile idx, long rows) throws IOException {

@@ -34,6 +34,7 @@ final class SlotStore implements AutoCloseable {
      * A chunk number is its block number times BLOCK_CHUNKS plus its position in the block. Early blocks are shorter.
      */
     private MemorySegment[] blocks = new MemorySegment[1];
+
     private int blockCount;
     private int nextInBlock;
     private int chunksInBlock;
@@ -94,7 +95,8 @@ final class SlotStore implements AutoCloseable {
 
     /** Ensures that {@link #free} can accept this many chunks without allocating. */
     void ensureFreeListCapacity(int more) {
-        if (more > freed.length - freedCount) freed = Arrays.copyOf(freed, Math.max(8 + 2 * freedCount, freedCount + more));
+        if (more > freed.length - freedCount)
+            freed = Arrays.copyOf(freed, Math.max(8 + 2 * freedCount, freedCount + more));
     }
 
     /** Frees a chunk. Its slots must be empty, and {@link #ensureFreeListCapacity} must have been called for it. */

@@ -15,6 +15,7 @@ public final class VolumeCounters {
     private final AtomicLong maxKey = new AtomicLong();
     /** The number of live files and the XOR of their hashes, which together form the digest. */
     private final AtomicLong live = new AtomicLong();
+
     private final AtomicLong hash = new AtomicLong();
 
     /** Counts a row that stores a needle, given the key's previous entry. */

@@ -45,7 +45,8 @@ public final class NeedleDraft {
         long bytes = 0;
         for (ByteBuffer piece : data) bytes += piece.remaining();
         if (bytes > maxDataBytes()) {
-            throw new IllegalArgumentException("record data must be at most " + maxDataBytes() + " bytes, got " + bytes);
+            throw new IllegalArgumentException(
+                    "record data must be at most " + maxDataBytes() + " bytes, got " + bytes);
         }
         dataBytes = (int) bytes;
         Integer known = from.checksum;

@@ -4,6 +4,7 @@ package dev.kelpfs.storage.needle;
 public final class NeedleFlags {
     /** The data is gzip-compressed. */
     public static final int COMPRESSED = 0x01;
+
     public static final int NAME = 0x02;
     public static final int MIME = 0x04;
     public static final int LAST_MODIFIED = 0x08;

@@ -46,7 +46,8 @@ public final class NeedleRecord {
         parser.header(keyBits, bodyBytes);
         NeedleMetadata.Fields fields = parser.fields();
         int tailAt = NeedleHeader.BYTES + bodyBytes;
-        if (buffer.limit() < tailAt + version.tailBytes()) throw parser.corruption("unexpected end of file inside the record");
+        if (buffer.limit() < tailAt + version.tailBytes())
+            throw parser.corruption("unexpected end of file inside the record");
         if (bodyBytes == 0) {
             parser.tail(tailAt);
             return new NeedleRecord(buffer, NeedleHeader.BYTES, new NeedleMetadata(buffer, fields));
@@ -56,8 +57,8 @@ public final class NeedleRecord {
         parser.tail(tailAt);
         int plain = NeedleChecksum.of(buffer, dataAt, fields.dataBytes);
         if (!NeedleChecksum.matches(fields.checksum, plain)) {
-            throw parser.corruption("checksum of key " + Long.toHexString(keyBits) + " is " + NeedleChecksum.etag(fields.checksum)
-                    + ", expected " + NeedleChecksum.etag(plain));
+            throw parser.corruption("checksum of key " + Long.toHexString(keyBits) + " is "
+                    + NeedleChecksum.etag(fields.checksum) + ", expected " + NeedleChecksum.etag(plain));
         }
         fields.checksum = plain;
         return new NeedleRecord(buffer, dataAt, new NeedleMetadata(buffer, fields));
@@ -71,7 +72,13 @@ public final class NeedleRecord {
      * @throws CorruptRecordException if the bytes are not this record
      */
     public static NeedleMetadata parseMetadata(
-            ByteBuffer head, ByteBuffer rest, RecordVersion version, long keyBits, int bodyBytes, Path file, long offset)
+            ByteBuffer head,
+            ByteBuffer rest,
+            RecordVersion version,
+            long keyBits,
+            int bodyBytes,
+            Path file,
+            long offset)
             throws CorruptRecordException {
         RecordParser headParser = new RecordParser(head, version, file, offset);
         headParser.header(keyBits, bodyBytes);
@@ -79,7 +86,8 @@ public final class NeedleRecord {
         NeedleMetadata.Fields fields = headParser.fields();
         int metadataBytes = version.hasMetadata() ? bodyBytes - Integer.BYTES - fields.dataBytes : 0;
         RecordParser restParser = new RecordParser(rest, version, file, offset, fields);
-        if (rest.limit() < metadataBytes + version.tailBytes()) throw restParser.corruption("unexpected end of file inside the record");
+        if (rest.limit() < metadataBytes + version.tailBytes())
+            throw restParser.corruption("unexpected end of file inside the record");
         if (version.hasMetadata()) restParser.metadata(0, metadataBytes);
         restParser.tail(metadataBytes);
         return new NeedleMetadata(rest, fields);

@@ -36,10 +36,15 @@ public final class RawRecord {
         ByteBuffer bytes = buffer.slice().order(ByteOrder.BIG_ENDIAN);
         if (bodyBytes < 0) throw new CorruptRecordException(source, offset, "invalid body length " + bodyBytes);
         if (bytes.limit() < NeedleHeader.BYTES) {
-            throw new CorruptRecordException(source, offset, "record is too short: got " + bytes.limit() + " bytes, expected at least " + version.recordBytes(bodyBytes));
+            throw new CorruptRecordException(
+                    source,
+                    offset,
+                    "record is too short: got " + bytes.limit() + " bytes, expected at least "
+                            + version.recordBytes(bodyBytes));
         }
         long keyBits = NeedleHeader.keyBits(bytes, 0);
-        return new RawRecord(bytes, version, bodyBytes, NeedleRecord.parse(bytes, version, keyBits, bodyBytes, source, offset));
+        return new RawRecord(
+                bytes, version, bodyBytes, NeedleRecord.parse(bytes, version, keyBits, bodyBytes, source, offset));
     }
 
     public RecordVersion version() {

@@ -41,7 +41,8 @@ public final class RecordEncoder {
     public ByteBuffer[] encode(NeedleDraft draft, Cookie cookie, long appendEpochNanos) {
         int bodyBytes = draft.bodyBytes(version);
         if (bodyBytes == 0) return new ByteBuffer[] {empty(draft, cookie, appendEpochNanos)};
-        int suffixBytes = version.tailBytes() + RecordVersion.UNIT_BYTES + (version.hasMetadata() ? draft.metadataBytes() : 0);
+        int suffixBytes =
+                version.tailBytes() + RecordVersion.UNIT_BYTES + (version.hasMetadata() ? draft.metadataBytes() : 0);
         ByteBuffer out = buffer(NeedleRecord.DATA_AT + suffixBytes);
         header(out, draft.key().bits(), cookie, bodyBytes);
         if (version.hasMetadata()) out.putInt(draft.dataBytes());
@@ -58,7 +59,8 @@ public final class RecordEncoder {
      */
     public ByteBuffer[] encode(RawRecord record, long keyBits, long appendEpochNanos) {
         if (record.version() != version) {
-            throw new IllegalArgumentException("record version " + record.version() + " does not match volume version " + version);
+            throw new IllegalArgumentException(
+                    "record version " + record.version() + " does not match volume version " + version);
         }
         Cookie cookie = record.metadata().cookie();
         int bodyBytes = record.bodyBytes();

@@ -41,7 +41,8 @@ final class RecordParser {
             throw corruption("found key " + Long.toHexString(fields.key) + ", expected " + Long.toHexString(keyBits));
         }
         if (found != bodyBytes) {
-            throw corruption("size mismatch for key " + Long.toHexString(keyBits) + ": body has " + found + " bytes, expected " + bodyBytes);
+            throw corruption("size mismatch for key " + Long.toHexString(keyBits) + ": body has " + found
+                    + " bytes, expected " + bodyBytes);
         }
     }
 
@@ -57,7 +58,8 @@ final class RecordParser {
         int dataBytes = buffer.getInt(NeedleHeader.BYTES);
         // No writer stores a body without data, but zeros left by a power loss look like one with a valid checksum.
         if (dataBytes <= 0 || dataBytes > bodyBytes - Integer.BYTES) {
-            throw corruption("data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of " + bodyBytes + " bytes");
+            throw corruption("data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of "
+                    + bodyBytes + " bytes");
         }
         fields.dataBytes = dataBytes;
         return NeedleRecord.DATA_AT;
@@ -83,7 +85,8 @@ final class RecordParser {
         }
         if ((flags & NeedleFlags.LAST_MODIFIED) != 0 && at < end) {
             int after = checkBounds(at + LAST_MODIFIED_BYTES, end, "modification time");
-            fields.lastModifiedEpochSeconds = (buffer.get(at) & 0xffL) << 32 | Integer.toUnsignedLong(buffer.getInt(at + 1));
+            fields.lastModifiedEpochSeconds =
+                    (buffer.get(at) & 0xffL) << 32 | Integer.toUnsignedLong(buffer.getInt(at + 1));
             at = after;
         }
         if ((flags & NeedleFlags.TTL) != 0 && at < end) {
@@ -109,7 +112,9 @@ final class RecordParser {
     }
 
     private int checkBounds(int at, int end, String field) throws CorruptRecordException {
-        if (at > end) throw corruption(field + " field of key " + Long.toHexString(fields.key) + " extends past the end of the body");
+        if (at > end)
+            throw corruption(
+                    field + " field of key " + Long.toHexString(fields.key) + " extends past the end of the body");
         return at;
     }
 }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class DroppedRecordCheck implements AutoCloseable {
     /** Maximum number of rows that may mismatch their records before the index is considered unusable for a vacuum. */
     private static final int MAX_MISMATCHES = 10_000;
+
     private static final int PAGE_BYTES = 4096;
     /** The largest record offset that a row can represent. Delete markers may be located beyond it. */
     private static final long LAST_OFFSET = IndexEntry.OFFSET_LIMIT_BYTES - RecordVersion.UNIT_BYTES;
@@ -41,7 +42,8 @@ public final class DroppedRecordCheck implements AutoCloseable {
     private final long datEnd;
     private final ReadListener readListener;
     private final KeyEvidence evidence;
-    private final ByteBuffer headers = ByteBuffer.allocateDirect(PAGE_BYTES + NeedleHeader.BYTES).limit(0);
+    private final ByteBuffer headers =
+            ByteBuffer.allocateDirect(PAGE_BYTES + NeedleHeader.BYTES).limit(0);
     private long headersAt;
     private long coveredEnd;
 
@@ -54,6 +56,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
      * Body lengths of the mismatched rows in the current gap, by offset. They distinguish empty files from deletions.
      */
     private final Map<Long, Integer> rowBodyBytes = new HashMap<>();
+
     private final List<Mismatch> deletions = new ArrayList<>();
     private long mismatchCount;
     private @Nullable Mismatch excessMismatch;
@@ -85,7 +88,13 @@ public final class DroppedRecordCheck implements AutoCloseable {
      *     ones
      */
     public DroppedRecordCheck(
-            DiskFile dat, RecordVersion version, NeedleIndex index, VolumeFiles files, long firstRecordAt, long datEnd, ReadListener readListener)
+            DiskFile dat,
+            RecordVersion version,
+            NeedleIndex index,
+            VolumeFiles files,
+            long firstRecordAt,
+            long datEnd,
+            ReadListener readListener)
             throws IOException {
         this.dat = dat;
         this.files = files;
@@ -108,7 +117,9 @@ public final class DroppedRecordCheck implements AutoCloseable {
         int bodyBytes = IndexEntry.bodyBytes(entry);
         NeedleHeader header = header(offset);
         boolean deletion = bodyBytes == IndexEntry.DELETED_BODY_BYTES;
-        if (header != null && header.key().bits() == keyBits && header.bodyBytes() >= 0
+        if (header != null
+                && header.key().bits() == keyBits
+                && header.bodyBytes() >= 0
                 && (deletion || header.bodyBytes() == bodyBytes)) {
             coverBytes(offset, version.recordBytes(header.bodyBytes()));
             return;
@@ -121,7 +132,11 @@ public final class DroppedRecordCheck implements AutoCloseable {
             return;
         }
         String actual = header == null ? "is past the end of the file" : "has key " + header.key();
-        Mismatch mismatch = new Mismatch(keyBits, offset, files.dat() + " at offset " + offset + " " + actual + ", but the index has " + (deletion ? "a deletion of key " : "key ") + Long.toHexString(keyBits) + " there");
+        Mismatch mismatch = new Mismatch(
+                keyBits,
+                offset,
+                files.dat() + " at offset " + offset + " " + actual + ", but the index has "
+                        + (deletion ? "a deletion of key " : "key ") + Long.toHexString(keyBits) + " there");
         if (mismatchCount++ == MAX_MISMATCHES) excessMismatch = mismatch;
         if (mismatchCount > MAX_MISMATCHES) return;
         rowBodyBytes.put(offset, bodyBytes);
@@ -161,13 +176,18 @@ public final class DroppedRecordCheck implements AutoCloseable {
     }
 
     private void report(Mismatch mismatch, Findings findings) throws IOException {
-        findings.found(mismatch.keyBits(), mismatch.description() + "; either " + files.idx() + " or the record is corrupt. Stop the server, then run weed fix to rebuild the index from the" + " records, or weed compact -dropUnreadable to trust the index");
+        findings.found(
+                mismatch.keyBits(),
+                mismatch.description() + "; either " + files.idx()
+                        + " or the record is corrupt. Stop the server, then run weed fix to rebuild the index from the"
+                        + " records, or weed compact -dropUnreadable to trust the index");
     }
 
     private void markSuperseded(NeedleIndex records, DiskFile idx, long rows) throws IOException {
         IndexFile.walk(idx, 0, rows, (_, keyBits, entry) -> {
             long record = records.find(keyBits);
-            if (IndexEntry.isLive(record) && IndexEntry.offset(entry) > IndexEntry.offset(record)) records.put(keyBits, SUPERSEDED);
+            if (IndexEntry.isLive(record) && IndexEntry.offset(entry) > IndexEntry.offset(record))
+                records.put(keyBits, SUPERSEDED);
         });
     }
 
@@ -180,11 +200,17 @@ public final class DroppedRecordCheck implements AutoCloseable {
         boolean later = now != IndexEntry.ABSENT && IndexEntry.offset(now) >= offset;
         if (IndexEntry.isLive(record)) {
             if (later) return;
-            contradictions.add(new Mismatch(keyBits, offset,
-                    files.dat() + " at offset " + offset + ": found a complete record for key " + key + " that was never overwritten or deleted, but no index row points to it"));
+            contradictions.add(new Mismatch(
+                    keyBits,
+                    offset,
+                    files.dat() + " at offset " + offset + ": found a complete record for key " + key
+                            + " that was never overwritten or deleted, but no index row points to it"));
         } else if (IndexEntry.isLive(now) && !later) {
-            contradictions.add(new Mismatch(keyBits, offset,
-                    files.dat() + " at offset " + offset + ": key " + key + " is deleted in the data file but not in the index"));
+            contradictions.add(new Mismatch(
+                    keyBits,
+                    offset,
+                    files.dat() + " at offset " + offset + ": key " + key
+                            + " is deleted in the data file but not in the index"));
         }
     }
 
@@ -200,23 +226,24 @@ public final class DroppedRecordCheck implements AutoCloseable {
 
     private void search(long from, long to) throws IOException {
         // Scan the same way an index rebuild does, so that nothing a rebuild would find is lost.
-        new RecordWalk(dat, files.dat(), version, Math.min(to, datEnd), _ -> true).walk(from, 0, true, new RecordWalk.Visitor() {
-            @Override
-            public void record(RecordWalk.Found record) throws IOException {
-                readListener.read(record.end(version) - record.offset());
-                note(record);
-            }
+        new RecordWalk(dat, files.dat(), version, Math.min(to, datEnd), _ -> true)
+                .walk(from, 0, true, new RecordWalk.Visitor() {
+                    @Override
+                    public void record(RecordWalk.Found record) throws IOException {
+                        readListener.read(record.end(version) - record.offset());
+                        note(record);
+                    }
 
-            @Override
-            public void corrupt(RecordWalk.Found record) throws IOException {
-                readListener.read(record.end(version) - record.offset());
-            }
+                    @Override
+                    public void corrupt(RecordWalk.Found record) throws IOException {
+                        readListener.read(record.end(version) - record.offset());
+                    }
 
-            @Override
-            public void gap(long start, long gapEnd) throws IOException {
-                readListener.read(gapEnd - start);
-            }
-        });
+                    @Override
+                    public void gap(long start, long gapEnd) throws IOException {
+                        readListener.read(gapEnd - start);
+                    }
+                });
     }
 
     private void note(RecordWalk.Found record) {

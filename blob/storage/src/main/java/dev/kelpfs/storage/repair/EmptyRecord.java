@@ -30,10 +30,12 @@ public enum EmptyRecord {
         int paddingAt = (int) version.recordBytes(0) - Integer.BYTES;
         boolean hasTimestamp = version == RecordVersion.V3;
         if (hasTimestamp && record.getLong(tailAt + Integer.BYTES) == 0) return TORN;
-        boolean marked = record.limit() >= paddingAt + Integer.BYTES && record.getInt(paddingAt) == RecordEncoder.LIVE_EMPTY_MARK;
+        boolean marked = record.limit() >= paddingAt + Integer.BYTES
+                && record.getInt(paddingAt) == RecordEncoder.LIVE_EMPTY_MARK;
         if (marked) return LIVE_EMPTY;
         if (record.getInt(tailAt) != 0) return DELETION;
-        boolean ownMarker = !hasTimestamp && NeedleHeader.decode(record, 0).cookie().equals(RecordEncoder.MARKER_COOKIE);
+        boolean ownMarker =
+                !hasTimestamp && NeedleHeader.decode(record, 0).cookie().equals(RecordEncoder.MARKER_COOKIE);
         return ownMarker ? DELETION : EITHER;
     }
 }

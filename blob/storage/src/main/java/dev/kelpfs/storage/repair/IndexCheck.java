@@ -60,7 +60,8 @@ public final class IndexCheck {
     }
 
     void compare(RowSamples rows) throws IOException {
-        for (int i = 0; i < rows.count() && !indexCorrupt; i++) compare(rows.keyBits(i), rows.entry(i), rows.contiguous(i));
+        for (int i = 0; i < rows.count() && !indexCorrupt; i++)
+            compare(rows.keyBits(i), rows.entry(i), rows.contiguous(i));
     }
 
     private void compare(long keyBits, long entry, boolean contiguous) throws IOException {
@@ -75,7 +76,8 @@ public final class IndexCheck {
         int bodyBytes = IndexEntry.bodyBytes(entry);
         if (header.key().bits() == keyBits && header.bodyBytes() == Math.max(0, bodyBytes)) {
             if (bodyBytes == 0 && !mayBeLive(contiguous)) indexCorrupt = true;
-        } else if (mismatch(keyBits, entry, header).wasUndecided() && header.key().bits() != keyBits) {
+        } else if (mismatch(keyBits, entry, header).wasUndecided()
+                && header.key().bits() != keyBits) {
             recordConflict(keyBits, entry, header, offset);
         } else if (contiguous && !isValidWithOtherLength(keyBits, bodyBytes, header, offset)) {
             recordConflict(keyBits, entry, header, offset);
@@ -86,7 +88,8 @@ public final class IndexCheck {
 
     // A row that lost the last byte of its length is still contiguous if both lengths give the same record size. The
     // checksum's position depends on the length, so the record itself shows which one is correct.
-    private boolean isValidWithOtherLength(long keyBits, int bodyBytes, NeedleHeader header, long offset) throws IOException {
+    private boolean isValidWithOtherLength(long keyBits, int bodyBytes, NeedleHeader header, long offset)
+            throws IOException {
         if (bodyBytes < 0 || header.key().bits() != keyBits || header.bodyBytes() <= 0) return false;
         try {
             RecordReader.verify(dat, path, version, offset, keyBits, header.bodyBytes());
@@ -125,7 +128,9 @@ public final class IndexCheck {
         }
         markUnreadable(mismatch);
         String lost = header.key().bits() == keyBits ? "the key is unreadable" : "both keys are unreadable";
-        addConflict("the record at offset " + offset + " has key " + header.key() + " and " + header.bodyBytes() + " bytes, but the index has key " + Long.toHexString(keyBits) + " and " + IndexEntry.bodyBytes(entry) + " bytes; " + lost);
+        addConflict("the record at offset " + offset + " has key " + header.key() + " and " + header.bodyBytes()
+                + " bytes, but the index has key " + Long.toHexString(keyBits) + " and " + IndexEntry.bodyBytes(entry)
+                + " bytes; " + lost);
     }
 
     private void addConflict(String problem) {
@@ -164,7 +169,8 @@ public final class IndexCheck {
 
     private void markUnreadable(KeyMismatch each) {
         if (isDecisive(each)) index.put(each.rowKey, each.unreadable());
-        if (each.headerKey != 0 && each.headerKey != each.rowKey && isLast(each)) index.put(each.headerKey, each.unreadable());
+        if (each.headerKey != 0 && each.headerKey != each.rowKey && isLast(each))
+            index.put(each.headerKey, each.unreadable());
     }
 
     /** Returns whether the row is the last one for its key. */

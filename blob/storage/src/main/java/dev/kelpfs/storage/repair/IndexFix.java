@@ -4,8 +4,8 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.files.ReadOnlyDat;
-import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexFile;
 import dev.kelpfs.storage.index.IndexRow;
@@ -59,7 +59,13 @@ public final class IndexFix {
      *     truncates them and saves them to a file
      */
     public record Findings(
-            long rows, long liveNeedles, long deadRecords, long guesses, long corruptions, List<String> messages, long tornBytes) {
+            long rows,
+            long liveNeedles,
+            long deadRecords,
+            long guesses,
+            long corruptions,
+            List<String> messages,
+            long tornBytes) {
         public Findings {
             messages = List.copyOf(messages);
         }
@@ -81,7 +87,8 @@ public final class IndexFix {
      * @throws IOException on a disk error, in which case the old index file is still in place
      */
     public static Result run(
-            Disk disk, RandomGenerator random, VolumeFiles files, Options options, ScanObserver observer) throws IOException {
+            Disk disk, RandomGenerator random, VolumeFiles files, Options options, ScanObserver observer)
+            throws IOException {
         return new IndexFix(disk, random, files).run(options, observer);
     }
 
@@ -92,7 +99,8 @@ public final class IndexFix {
                     disk, files, dat.file(), dat.version(), dat.superblock().firstRecordAt(), observer);
             VolumeCounters counters = new VolumeCounters();
             try (DiskFile staged = disk.open(files.stagedIdx(), Open.READ_WRITE)) {
-                new IndexReplay(index, counters, dat.version(), dat.file().size()).run(staged, staged.size() / IndexRow.BYTES);
+                new IndexReplay(index, counters, dat.version(), dat.file().size())
+                        .run(staged, staged.size() / IndexRow.BYTES);
                 if (report.corruptions() > 0 && !options.allowCorruption()) {
                     return new Result.Corrupt(findings(report.rows(), index, counters, report));
                 }
@@ -112,7 +120,13 @@ public final class IndexFix {
         index.forEach((_, entry) -> {
             if (IndexEntry.isLive(entry)) live[0]++;
         });
-        return new Findings(rows, live[0], counters.puts() - live[0], report.guesses(), report.corruptions(), report.messages(),
+        return new Findings(
+                rows,
+                live[0],
+                counters.puts() - live[0],
+                report.guesses(),
+                report.corruptions(),
+                report.messages(),
                 report.tornBytes());
     }
 

@@ -38,6 +38,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
      * many millions of them.
      */
     private final NeedleIndex knownBodiless;
+
     private final boolean fromScratch;
     private final Map<Long, Long> markerless = new LinkedHashMap<>();
     private final List<PreviousIndex.Gap> gaps = new ArrayList<>();
@@ -74,7 +75,12 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
      * @throws IOException on a disk error or a full disk, in which case the new file is deleted
      */
     static RebuildReport stage(
-            Disk disk, VolumeFiles files, DiskFile dat, RecordVersion version, long firstRecordAt, ScanObserver observer)
+            Disk disk,
+            VolumeFiles files,
+            DiskFile dat,
+            RecordVersion version,
+            long firstRecordAt,
+            ScanObserver observer)
             throws IOException {
         Path staged = files.stagedIdx();
         disk.delete(staged);
@@ -131,7 +137,8 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
                 lastKnownOffset = Math.max(lastKnownOffset, IndexEntry.offset(entry));
                 boolean empty = IndexEntry.bodyBytes(entry) == 0;
                 boolean deletion = IndexEntry.bodyBytes(entry) == IndexEntry.DELETED_BODY_BYTES;
-                if (empty || (deletion && !isKnownEmpty(IndexEntry.offset(entry)))) knownBodiless.put(IndexEntry.offset(entry), entry);
+                if (empty || (deletion && !isKnownEmpty(IndexEntry.offset(entry))))
+                    knownBodiless.put(IndexEntry.offset(entry), entry);
             });
         }
     }
@@ -154,11 +161,15 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
             return;
         }
         if (ambiguous && fromScratch) report.countGuess();
-        row(found.keyBits(), IndexEntry.of(offset, switch (found.kind()) {
-            case DATA, LIVE_EMPTY -> found.bodyBytes();
-            case DELETION -> IndexEntry.DELETED_BODY_BYTES;
-            case DELETION_OR_EMPTY -> isKnownEmpty(offset) ? 0 : IndexEntry.DELETED_BODY_BYTES;
-        }));
+        row(
+                found.keyBits(),
+                IndexEntry.of(
+                        offset,
+                        switch (found.kind()) {
+                            case DATA, LIVE_EMPTY -> found.bodyBytes();
+                            case DELETION -> IndexEntry.DELETED_BODY_BYTES;
+                            case DELETION_OR_EMPTY -> isKnownEmpty(offset) ? 0 : IndexEntry.DELETED_BODY_BYTES;
+                        }));
     }
 
     // A record after the last row was never acknowledged. An earlier one has lost its row and may be a deletion or an
@@ -166,7 +177,8 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     private void unknown(RecordWalk.Found found) throws IOException {
         if (found.offset() > lastKnownOffset) return;
         row(found.keyBits(), IndexCheck.unreadable(found.offset(), found.bodyBytes()));
-        report.countCorruption("the record for key " + Long.toHexString(found.keyBits()) + " at offset " + found.offset() + " has lost its index row and could be an empty file or a deletion");
+        report.countCorruption("the record for key " + Long.toHexString(found.keyBits()) + " at offset "
+                + found.offset() + " has lost its index row and could be an empty file or a deletion");
     }
 
     // Keep the record's row so that reads fail. Without it, older content for the key would reappear.
@@ -178,7 +190,8 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
             return;
         }
         row(found.keyBits(), IndexEntry.of(found.offset(), found.bodyBytes()));
-        report.countCorruption("the record for key " + Long.toHexString(found.keyBits()) + " at offset " + found.offset() + " failed verification");
+        report.countCorruption("the record for key " + Long.toHexString(found.keyBits()) + " at offset "
+                + found.offset() + " failed verification");
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.kelpfs.storage.repair;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexFile;
-import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.index.NeedleIndex;
 import dev.kelpfs.storage.index.RowBatch;
 import dev.kelpfs.storage.index.VolumeCounters;
@@ -19,7 +18,9 @@ import java.util.concurrent.Semaphore;
 public final class IndexReplay {
     /** Loading is CPU-bound, so more concurrent loads than CPUs would only use more memory. */
     private static final int MAX_LOADERS = 16;
-    private static final Semaphore LOADERS = new Semaphore(Math.min(MAX_LOADERS, Runtime.getRuntime().availableProcessors()));
+
+    private static final Semaphore LOADERS =
+            new Semaphore(Math.min(MAX_LOADERS, Runtime.getRuntime().availableProcessors()));
 
     /** Loads of at least this many rows use a second CPU if one is idle. */
     private static final int PARALLEL_LOAD_ROWS = 100_000;
@@ -34,24 +35,29 @@ public final class IndexReplay {
 
     /** Key and entry of the row whose record ends last; 0 if no row has a record. */
     private long lastKey;
+
     private long lastEntry;
     private long lastOffset;
     private long end;
 
     /** Entry and offset of the last stored file; 0 if there is none. */
     private long lastFileEntry;
+
     private long lastFileOffset;
 
     /** The first row whose record extends past the end of the data file. */
     private long beyondKey;
+
     private long beyondEntry;
 
     /** True if a row is invalid, meaning that the file system lost part of the file. */
     private boolean holes;
+
     private long rows;
 
     /** Number of markerless deletions before the first row that has a record. */
     private long leadingDeletions;
+
     private long firstOffset = Long.MAX_VALUE;
 
     /** True if every record starts after the previous row's record. */
@@ -59,12 +65,14 @@ public final class IndexReplay {
 
     /** The previous row, where its record ends, and whether it is contiguous with its predecessor. */
     private long previousKey;
+
     private long previousEntry;
     private long previousEnd;
     private boolean previousContinues = true;
 
     /** The most recent rows, and the most recent suspicious rows. */
     private final RowSamples recent = new RowSamples(RECENT_ROWS);
+
     private final RowSamples suspects = new RowSamples(MAX_SUSPECTS);
 
     IndexReplay(NeedleIndex index, VolumeCounters counters, RecordVersion version, long datBytes) {
@@ -152,8 +160,10 @@ public final class IndexReplay {
      * around to 0.
      */
     private boolean isWrapped(long offset, int bodyBytes) {
-        return bodyBytes == IndexEntry.DELETED_BODY_BYTES && end >= IndexEntry.OFFSET_LIMIT_BYTES
-                && offset == end - IndexEntry.OFFSET_LIMIT_BYTES && end < datBytes;
+        return bodyBytes == IndexEntry.DELETED_BODY_BYTES
+                && end >= IndexEntry.OFFSET_LIMIT_BYTES
+                && offset == end - IndexEntry.OFFSET_LIMIT_BYTES
+                && end < datBytes;
     }
 
     // A row that is not contiguous with the next may be corrupt, and an empty file's row may be a torn deletion row.
@@ -161,7 +171,8 @@ public final class IndexReplay {
         if (previousEntry == 0) return;
         boolean contiguous = previousContinues && previousEnd == next;
         recent.add(previousKey, previousEntry, contiguous);
-        if (!contiguous || IndexEntry.bodyBytes(previousEntry) == 0) suspects.add(previousKey, previousEntry, contiguous);
+        if (!contiguous || IndexEntry.bodyBytes(previousEntry) == 0)
+            suspects.add(previousKey, previousEntry, contiguous);
     }
 
     /**

@@ -88,7 +88,8 @@ final class KeyEvidence {
             if (dat.read(record, offset + record.position()) < 0) return false;
         }
         NeedleHeader header = NeedleHeader.decode(record.flip(), 0);
-        return header.key().bits() == keyBits && header.bodyBytes() == 0
+        return header.key().bits() == keyBits
+                && header.bodyBytes() == 0
                 && EmptyRecord.of(record, version) == EmptyRecord.LIVE_EMPTY;
     }
 

@@ -100,7 +100,8 @@ final class KeyMismatch {
         }
         IndexFile.walk(idx, 0, idx.size() / IndexRow.BYTES, (_, keyBits, entry) -> {
             List<KeyMismatch> matching = byKey.get(keyBits);
-            if (matching != null && IndexEntry.offset(entry) != 0) matching.forEach(each -> each.addOtherRecord(keyBits, entry));
+            if (matching != null && IndexEntry.offset(entry) != 0)
+                matching.forEach(each -> each.addOtherRecord(keyBits, entry));
         });
     }
 
@@ -147,9 +148,13 @@ final class KeyMismatch {
         String header = Long.toHexString(headerKey);
         String lost = switch (verdict) {
             case ROW, HEADER -> "key " + row + " is unreadable";
-            case EITHER -> "key " + row + " is unreadable, and if it is the correct key, its content is stored under the other one";
+            case EITHER ->
+                "key " + row
+                        + " is unreadable, and if it is the correct key, its content is stored under the other one";
             case NEITHER -> "both keys are unreadable";
         };
-        return "the record at offset " + offset() + " has " + (headerKey == 0 ? "no key" : "key " + header) + ", but the index has key " + row + "; " + lost + "; weed compact -dropUnreadable drops only the unreadable records";
+        return "the record at offset " + offset() + " has " + (headerKey == 0 ? "no key" : "key " + header)
+                + ", but the index has key " + row + "; " + lost
+                + "; weed compact -dropUnreadable drops only the unreadable records";
     }
 }

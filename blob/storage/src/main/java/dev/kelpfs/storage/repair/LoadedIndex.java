@@ -15,7 +15,12 @@ import java.util.random.RandomGenerator;
 /** An index file and its in-memory contents, before they become part of a file generation. */
 public record LoadedIndex(DiskFile file, NeedleIndex index, VolumeCounters counters, IndexReplay replay) {
     public static LoadedIndex load(
-            Disk disk, RandomGenerator random, VolumeFiles files, RecordVersion version, long datBytes, boolean writable)
+            Disk disk,
+            RandomGenerator random,
+            VolumeFiles files,
+            RecordVersion version,
+            long datBytes,
+            boolean writable)
             throws IOException {
         DiskFile file = disk.open(files.idx(), writable ? Open.READ_WRITE : Open.READ);
         try {
@@ -30,8 +35,8 @@ public record LoadedIndex(DiskFile file, NeedleIndex index, VolumeCounters count
         }
     }
 
-    private static LoadedIndex load(RandomGenerator random, DiskFile file, long rows, RecordVersion version, long datBytes)
-            throws IOException {
+    private static LoadedIndex load(
+            RandomGenerator random, DiskFile file, long rows, RecordVersion version, long datBytes) throws IOException {
         NeedleIndex index = new NeedleIndex(random.nextLong(), ExpectedKeys.estimate(file, rows));
         try {
             VolumeCounters counters = new VolumeCounters();

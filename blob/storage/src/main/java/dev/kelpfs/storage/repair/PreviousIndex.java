@@ -30,6 +30,7 @@ final class PreviousIndex {
 
     /** What the old rows indicate about the current offset. */
     private long offset;
+
     private @Nullable KeyMismatch mismatch;
     private boolean confirmed;
     /** End of the part of the current gap that the old rows account for. */
@@ -56,7 +57,9 @@ final class PreviousIndex {
         RowsByOffset.walk(old, old.size() / IndexRow.BYTES, (_, keyBits, entry) -> compare(keyBits, entry));
         finishOffset();
         if (mismatches.size() > KeyMismatch.MAX_EXAMINED) {
-            LOG.warn("ignoring the old index: it differs from the data file in more than {} places and may belong" + " to another volume",
+            LOG.warn(
+                    "ignoring the old index: it differs from the data file in more than {} places and may belong"
+                            + " to another volume",
                     KeyMismatch.MAX_EXAMINED);
             return;
         }
@@ -121,7 +124,7 @@ final class PreviousIndex {
                 // The row is enough to restore a deletion.
                 needed &= !each.isDeletion() && !whole;
             }
-            case EITHER -> { }
+            case EITHER -> {}
             case NEITHER -> write(each.position, each.headerKey, each.unreadable());
         }
         if (needed && verdict != KeyMismatch.Verdict.ROW) {
@@ -146,7 +149,8 @@ final class PreviousIndex {
             chunk.clear().limit((int) Math.min(chunk.capacity(), end - start));
             long from = end - chunk.limit();
             while (chunk.hasRemaining()) {
-                if (newIndex.read(chunk, from + chunk.position()) < 0) throw new IOException("the new index was unexpectedly truncated");
+                if (newIndex.read(chunk, from + chunk.position()) < 0)
+                    throw new IOException("the new index was unexpectedly truncated");
             }
             newIndex.write(chunk.flip(), from + IndexRow.BYTES);
         }

@@ -143,7 +143,8 @@ final class RecordWalk {
 
     private @Nullable Found withBody(long at, long keyBits, int bodyBytes) throws IOException {
         try {
-            long nanos = RecordReader.verify(file, path, version, at, keyBits, bodyBytes).appendEpochNanos();
+            long nanos = RecordReader.verify(file, path, version, at, keyBits, bodyBytes)
+                    .appendEpochNanos();
             return new Found(at, keyBits, bodyBytes, Kind.DATA, nanos);
         } catch (CorruptRecordException noRecord) {
             return null;
@@ -176,7 +177,8 @@ final class RecordWalk {
 
     /** Returns whether this is a marked live empty file or, in versions 1 and 2, a marker written by Kelp. */
     private boolean hasOwnMark(Kind kind) {
-        return kind == Kind.LIVE_EMPTY || NeedleHeader.decode(headerBuffer, 0).cookie().equals(RecordEncoder.MARKER_COOKIE);
+        return kind == Kind.LIVE_EMPTY
+                || NeedleHeader.decode(headerBuffer, 0).cookie().equals(RecordEncoder.MARKER_COOKIE);
     }
 
     private boolean isFollowed(long at) throws IOException {
@@ -188,7 +190,10 @@ final class RecordWalk {
         long keyBits = header.key().bits();
         int bodyBytes = header.bodyBytes();
         if (keyBits == 0 || bodyBytes < 0) return false;
-        if (bodyBytes > 0) return at + version.recordBytes(bodyBytes) <= end && withBody(at, keyBits, bodyBytes) != null;
-        return EmptyRecord.of(headerBuffer, version) == EmptyRecord.LIVE_EMPTY || hasOwnMark(Kind.DELETION) || indexed.test(at);
+        if (bodyBytes > 0)
+            return at + version.recordBytes(bodyBytes) <= end && withBody(at, keyBits, bodyBytes) != null;
+        return EmptyRecord.of(headerBuffer, version) == EmptyRecord.LIVE_EMPTY
+                || hasOwnMark(Kind.DELETION)
+                || indexed.test(at);
     }
 }

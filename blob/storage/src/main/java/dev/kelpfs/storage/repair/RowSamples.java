@@ -9,6 +9,7 @@ final class RowSamples {
 
     /** Grows to full capacity only on demand, which most volumes never need. */
     private long[] ring;
+
     private final int mask;
     private long added;
 

@@ -35,6 +35,7 @@ public final class TailRepair implements RecordWalk.Visitor {
      * of records.
      */
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_ROWS * IndexRow.BYTES);
+
     private final IndexReplay rows;
     private long added;
     private long validEnd;
@@ -45,7 +46,8 @@ public final class TailRepair implements RecordWalk.Visitor {
      *
      * @param rows receives the added rows in order as they are written to the index file
      */
-    public TailRepair(Disk disk, VolumeFiles files, DiskFile dat, DiskFile idx, RecordVersion version, IndexReplay rows) {
+    public TailRepair(
+            Disk disk, VolumeFiles files, DiskFile dat, DiskFile idx, RecordVersion version, IndexReplay rows) {
         this.disk = disk;
         this.files = files;
         this.dat = dat;
@@ -75,7 +77,12 @@ public final class TailRepair implements RecordWalk.Visitor {
             idx.sync();
             LOG.warn("{}: indexed {} complete records that were missing from the index", files.dat(), added);
         }
-        if (savedTo != null) LOG.warn("{}: truncated an incomplete record of {} bytes from the end of the data file and saved it to {}", files.dat(), size - validEnd, savedTo);
+        if (savedTo != null)
+            LOG.warn(
+                    "{}: truncated an incomplete record of {} bytes from the end of the data file and saved it to {}",
+                    files.dat(),
+                    size - validEnd,
+                    savedTo);
         return validEnd;
     }
 
@@ -84,10 +91,15 @@ public final class TailRepair implements RecordWalk.Visitor {
         // Whichever it is, it was never acknowledged. Treating it as a deletion could remove earlier content.
         if (found.kind() == RecordWalk.Kind.DELETION_OR_EMPTY) return;
         if (!chunk.hasRemaining()) writeRows();
-        IndexRow.encode(chunk, found.keyBits(), IndexEntry.of(found.offset(), switch (found.kind()) {
-            case DATA, LIVE_EMPTY -> found.bodyBytes();
-            case DELETION, DELETION_OR_EMPTY -> IndexEntry.DELETED_BODY_BYTES;
-        }));
+        IndexRow.encode(
+                chunk,
+                found.keyBits(),
+                IndexEntry.of(
+                        found.offset(),
+                        switch (found.kind()) {
+                            case DATA, LIVE_EMPTY -> found.bodyBytes();
+                            case DELETION, DELETION_OR_EMPTY -> IndexEntry.DELETED_BODY_BYTES;
+                        }));
         added++;
         validEnd = found.end(version);
     }
@@ -104,7 +116,8 @@ public final class TailRepair implements RecordWalk.Visitor {
 
     // The last record may have lost some of its padding, whose content is irrelevant.
     private void pad(long size, long end) throws IOException {
-        if (end - size > RecordVersion.UNIT_BYTES) throw new IllegalStateException("more than just padding is missing at offset " + size);
+        if (end - size > RecordVersion.UNIT_BYTES)
+            throw new IllegalStateException("more than just padding is missing at offset " + size);
         dat.write(ByteBuffer.allocate((int) (end - size)), size);
     }
 
@@ -145,7 +158,8 @@ public final class TailRepair implements RecordWalk.Visitor {
     private void writeRows() throws IOException {
         long start = rows.rows() * IndexRow.BYTES;
         chunk.flip();
-        for (int at = 0; at < chunk.limit(); at += IndexRow.BYTES) rows.added(IndexRow.keyBits(chunk, at), IndexRow.entry(chunk, at));
+        for (int at = 0; at < chunk.limit(); at += IndexRow.BYTES)
+            rows.added(IndexRow.keyBits(chunk, at), IndexRow.entry(chunk, at));
         idx.write(chunk, start);
         chunk.clear();
     }

@@ -1,12 +1,10 @@
 package dev.kelpfs.storage.repair;
 
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.Disk.Open;
-import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.files.ReadOnlyDat;
-import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexFile;
 import dev.kelpfs.storage.index.IndexRow;
@@ -49,7 +47,8 @@ public final class VolumeScan implements AutoCloseable {
         LoadedIndex loaded = null;
         try {
             requireIndexFile(disk, files.idx());
-            loaded = LoadedIndex.load(disk, random, files, dat.version(), dat.file().size(), false);
+            loaded = LoadedIndex.load(
+                    disk, random, files, dat.version(), dat.file().size(), false);
             return new VolumeScan(files, dat, loaded, checkIndex(files, dat, loaded));
         } catch (IOException | RuntimeException failed) {
             if (loaded != null) loaded.close();
@@ -59,18 +58,23 @@ public final class VolumeScan implements AutoCloseable {
     }
 
     private static void requireIndexFile(Disk disk, Path idx) throws VolumeRejectedException {
-        if (!disk.exists(idx)) throw new VolumeRejectedException(idx + " is missing; run weed fix to rebuild it from the data file");
+        if (!disk.exists(idx))
+            throw new VolumeRejectedException(idx + " is missing; run weed fix to rebuild it from the data file");
     }
 
     /** Rejects a corrupt index, and returns any conflict between the index and data files. */
-    private static Optional<String> checkIndex(VolumeFiles files, ReadOnlyDat dat, LoadedIndex loaded) throws IOException {
+    private static Optional<String> checkIndex(VolumeFiles files, ReadOnlyDat dat, LoadedIndex loaded)
+            throws IOException {
         IndexReplay replay = loaded.replay();
-        boolean lost = replay.rows() == 0 && dat.file().size() > dat.superblock().firstRecordAt();
+        boolean lost =
+                replay.rows() == 0 && dat.file().size() > dat.superblock().firstRecordAt();
         boolean torn = loaded.file().size() % IndexRow.BYTES != 0;
         IndexCheck check = replay.check(dat.file(), files.dat(), loaded.file());
-        boolean holes = replay.hasHoles() || replay.lacksFirstRecords(dat.superblock().firstRecordAt());
+        boolean holes =
+                replay.hasHoles() || replay.lacksFirstRecords(dat.superblock().firstRecordAt());
         if (lost || torn || holes || check.isIndexCorrupt()) {
-            throw new VolumeRejectedException(files.idx() + " is corrupt; run weed fix to rebuild it from the data file");
+            throw new VolumeRejectedException(
+                    files.idx() + " is corrupt; run weed fix to rebuild it from the data file");
         }
         return check.conflict();
     }
@@ -103,10 +107,13 @@ public final class VolumeScan implements AutoCloseable {
     public List<String> warnings() throws IOException {
         List<String> warnings = new ArrayList<>();
         conflict.ifPresent(warnings::add);
-        long from = loaded.replay().hasRecords() ? loaded.replay().end() : dat.superblock().firstRecordAt();
+        long from = loaded.replay().hasRecords()
+                ? loaded.replay().end()
+                : dat.superblock().firstRecordAt();
         long bytes = dat.file().size() - from;
         if (bytes > 0) {
-            warnings.add(bytes + " bytes of " + files.dat() + " starting at offset " + from + " are not indexed; run weed fix to index the complete records among them");
+            warnings.add(bytes + " bytes of " + files.dat() + " starting at offset " + from
+                    + " are not indexed; run weed fix to index the complete records among them");
         }
         return warnings;
     }

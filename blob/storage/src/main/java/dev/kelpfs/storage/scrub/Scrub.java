@@ -35,14 +35,16 @@ public final class Scrub {
      * @param cancelled polled to detect cancellation
      * @throws IOException if a file could not be read for a reason other than corruption
      */
-    public ScrubResult run(Volume volume, ScrubDepth depth, long bytesPerSecond, BooleanSupplier cancelled) throws IOException {
+    public ScrubResult run(Volume volume, ScrubDepth depth, long bytesPerSecond, BooleanSupplier cancelled)
+            throws IOException {
         Optional<PinnedFiles> found = volume.pinFiles();
         if (found.isEmpty()) return new ScrubResult.Unmounted();
         try (PinnedFiles files = found.get()) {
             ByteRateLimiter.Checkpoint checkpoint = () -> {
                 if (cancelled.getAsBoolean() || !files.isMounted()) throw new WorkCancelledException();
             };
-            return new ScrubPass(files, new ByteRateLimiter(bytesPerSecond, ticker, sleeper, checkpoint), checkpoint).run(depth);
+            return new ScrubPass(files, new ByteRateLimiter(bytesPerSecond, ticker, sleeper, checkpoint), checkpoint)
+                    .run(depth);
         } catch (WorkCancelledException stopped) {
             return cancelled.getAsBoolean() ? new ScrubResult.Cancelled() : new ScrubResult.Unmounted();
         }

@@ -31,6 +31,7 @@ final class ScrubPass {
 
     /** The previous row in data file order, and the end offset of its record. */
     private long previousKey;
+
     private long previousEnd;
 
     ScrubPass(PinnedFiles files, ByteRateLimiter rate, ByteRateLimiter.Checkpoint checkpoint) {
@@ -62,7 +63,8 @@ final class ScrubPass {
             problem(files.files().dat() + " has " + found.dat() + " bytes, expected " + expected.dat());
         }
         if (expected.idx() == 0 && expected.dat() > files.firstRecordAt()) {
-            problem(files.files().idx() + " is empty, but " + files.files().dat() + " has " + expected.dat() + " bytes");
+            problem(files.files().idx() + " is empty, but " + files.files().dat() + " has " + expected.dat()
+                    + " bytes");
         }
     }
 
@@ -72,7 +74,9 @@ final class ScrubPass {
         int bodyBytes = IndexEntry.bodyBytes(entry);
         if (bodyBytes >= 0) records++;
         if (bodyBytes < IndexEntry.DELETED_BODY_BYTES || (IndexEntry.offset(entry) == 0 && bodyBytes >= 0)) {
-            problem(files.files().idx() + " at " + number * IndexRow.BYTES + ": invalid row for key " + Long.toHexString(keyBits) + " with offset " + IndexEntry.offset(entry) + " and size " + bodyBytes);
+            problem(files.files().idx() + " at " + number * IndexRow.BYTES + ": invalid row for key "
+                    + Long.toHexString(keyBits) + " with offset " + IndexEntry.offset(entry) + " and size "
+                    + bodyBytes);
         }
     }
 
@@ -87,10 +91,12 @@ final class ScrubPass {
         if (mayHaveWrapped) return;
         long end = offset + version.recordBytes(bodyBytes);
         if (offset < previousEnd) {
-            problem(files.files().idx() + ": the records for keys " + Long.toHexString(previousKey) + " and " + Long.toHexString(keyBits) + " overlap at offset " + offset);
+            problem(files.files().idx() + ": the records for keys " + Long.toHexString(previousKey) + " and "
+                    + Long.toHexString(keyBits) + " overlap at offset " + offset);
         }
         if (end > files.expected().dat()) {
-            problem(files.files().idx() + ": the record for key " + Long.toHexString(keyBits) + " at offset " + offset + " extends past the end of the data at " + files.expected().dat());
+            problem(files.files().idx() + ": the record for key " + Long.toHexString(keyBits) + " at offset " + offset
+                    + " extends past the end of the data at " + files.expected().dat());
         }
         if (end < previousEnd) return;
         previousKey = keyBits;
@@ -121,7 +127,10 @@ final class ScrubPass {
         } catch (CorruptRecordException | DeviceErrorException corruption) {
             boolean dead = IndexEntry.bodyBytes(entry) >= 0 && !files.isLive(keyBits, entry);
             if (IndexEntry.isLive(entry) && !dead && corruptKeys.size() < MAX_KEYS) corruptKeys.add(keyBits);
-            problem(corruption.getMessage() + (dead ? "; harmless, because the file was deleted or overwritten and the next vacuum will drop it" : ""));
+            problem(corruption.getMessage()
+                    + (dead
+                            ? "; harmless, because the file was deleted or overwritten and the next vacuum will drop it"
+                            : ""));
             return false;
         }
     }

@@ -14,8 +14,10 @@ public record CompactOptions(long preallocateBytes, long bytesPerSecond, boolean
     public static final CompactOptions DEFAULT = new CompactOptions(0, 0, false, false);
 
     public CompactOptions {
-        if (preallocateBytes < 0) throw new IllegalArgumentException("preallocation must not be negative, got " + preallocateBytes);
-        if (bytesPerSecond < 0) throw new IllegalArgumentException("bytes per second must not be negative, got " + bytesPerSecond);
+        if (preallocateBytes < 0)
+            throw new IllegalArgumentException("preallocation must not be negative, got " + preallocateBytes);
+        if (bytesPerSecond < 0)
+            throw new IllegalArgumentException("bytes per second must not be negative, got " + bytesPerSecond);
     }
 
     public CompactOptions preallocating(long bytes) {

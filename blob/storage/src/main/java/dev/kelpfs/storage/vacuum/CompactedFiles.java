@@ -40,7 +40,8 @@ final class CompactedFiles {
         this.dat = dat;
         this.idx = idx;
         this.index = rewrite.newIndex();
-        this.datBuffer = ByteBuffer.allocateDirect(Math.clamp(expectedBytes, MIN_DAT_BUFFER_BYTES, MAX_DAT_BUFFER_BYTES));
+        this.datBuffer =
+                ByteBuffer.allocateDirect(Math.clamp(expectedBytes, MIN_DAT_BUFFER_BYTES, MAX_DAT_BUFFER_BYTES));
     }
 
     /**
@@ -123,9 +124,11 @@ final class CompactedFiles {
 
     private void endRecord(long keyBits, long entry) throws IOException {
         long end = datEnd();
-        if (end % RecordVersion.UNIT_BYTES != 0) throw new IllegalStateException("record ends at unaligned offset " + end);
+        if (end % RecordVersion.UNIT_BYTES != 0)
+            throw new IllegalStateException("record ends at unaligned offset " + end);
         if (recordStart >= IndexEntry.OFFSET_LIMIT_BYTES) {
-            throw new IOException(files.compactedDat() + " has reached " + recordStart + " bytes, the maximum that its index can address");
+            throw new IOException(files.compactedDat() + " has reached " + recordStart
+                    + " bytes, the maximum that its index can address");
         }
         if (idxBuffer.remaining() < IndexRow.BYTES) flushIdx();
         IndexRow.encode(idxBuffer, keyBits, entry);
@@ -185,7 +188,10 @@ final class CompactedFiles {
             }
             for (DiskFile file : before) file.close();
         } catch (IOException failed) {
-            LOG.warn("{}: failed to reopen after vacuum; error messages will show the temporary file name: {}", files.dat(), failed.getMessage());
+            LOG.warn(
+                    "{}: failed to reopen after vacuum; error messages will show the temporary file name: {}",
+                    files.dat(),
+                    failed.getMessage());
         }
     }
 

@@ -27,9 +27,15 @@ final class Compaction implements RewriteOwner {
     private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
     /** Maximum number of bytes synced while writes are blocked. */
     private static final long LAST_SYNC_BYTES = 8 << 20;
+
     private static final int MAX_ROUNDS = 500;
 
-    private enum Phase { COMPACTING, READY, COMMITTING, ENDED }
+    private enum Phase {
+        COMPACTING,
+        READY,
+        COMMITTING,
+        ENDED
+    }
 
     private final CompactOptions options;
     private final CompactObserver observer;
@@ -56,9 +62,15 @@ final class Compaction implements RewriteOwner {
     private static final class Work {
         final VolumeRewrite rewrite;
         final FileSwap swap;
-        @Nullable CompactedFiles newFiles;
-        @Nullable IncrementalCopy catchUp;
-        @Nullable RemovedKeys removed;
+
+        @Nullable
+        CompactedFiles newFiles;
+
+        @Nullable
+        IncrementalCopy catchUp;
+
+        @Nullable
+        RemovedKeys removed;
         /** True if the new files must not be deleted under any circumstances. */
         boolean keepFiles;
 
@@ -98,8 +110,7 @@ final class Compaction implements RewriteOwner {
         if (tooSmall.isPresent()) return new CompactResult.NoSpace(tooSmall.get());
         CompactedFiles newFiles = CompactedFiles.create(rewrite, live.bytes(), options.preallocateBytes());
         current.newFiles = newFiles;
-        RecordSource source = new RecordSource(rewrite.dat(), rewrite.files().dat(), rewrite.version(),
-                start.datEnd());
+        RecordSource source = new RecordSource(rewrite.dat(), rewrite.files().dat(), rewrite.version(), start.datEnd());
         RecordCopier copier = new RecordCopier(source, newFiles);
         ByteRateLimiter rate = rate();
         // A corrupt volume accepts no writes. Treat its rows that point past the end of the data as live too, so that
@@ -107,16 +118,24 @@ final class Compaction implements RewriteOwner {
         long liveEnd = rewrite.volume().readOnly().has(ReadOnlyCause.CORRUPT) ? Long.MAX_VALUE : start.datEnd();
         RemovedKeys removed = RemovedKeys.begin(rewrite);
         current.removed = removed;
-        LiveRecordCopy copy = new LiveRecordCopy(rewrite, copier, newFiles.index(), removed, start, liveEnd, options.dropUnreadable());
+        LiveRecordCopy copy = new LiveRecordCopy(
+                rewrite, copier, newFiles.index(), removed, start, liveEnd, options.dropUnreadable());
         copy.run(rate, observer, this::checkStopped);
         removed.addDeleted(rewrite.index());
         newFiles.sync();
         current.swap.syncDirectories();
         new CompactionVerifier(rewrite, newFiles, rate, this::checkStopped).run(liveEnd, copy.skipped());
         current.catchUp = new IncrementalCopy(rewrite, source, copier, newFiles, removed, start);
-        LOG.info("{}: copied {} needles, reducing {} bytes to {}; skipped {} expired and {} unreadable needles", rewrite.volume(),
-                copy.copied(), start.datEnd(), newFiles.ends().datEnd(), copy.expired(), copy.dropped());
-        return new CompactResult.Compacted(copy.copied(), copy.expired(), copy.dropped(), newFiles.ends().datEnd());
+        LOG.info(
+                "{}: copied {} needles, reducing {} bytes to {}; skipped {} expired and {} unreadable needles",
+                rewrite.volume(),
+                copy.copied(),
+                start.datEnd(),
+                newFiles.ends().datEnd(),
+                copy.expired(),
+                copy.dropped());
+        return new CompactResult.Compacted(
+                copy.copied(), copy.expired(), copy.dropped(), newFiles.ends().datEnd());
     }
 
     /**
@@ -126,7 +145,8 @@ final class Compaction implements RewriteOwner {
         DiskSpace space = rewrite.disk().space(rewrite.files().dataDirectory());
         long needed = Math.max(options.preallocateBytes(), live.bytes() + live.records() * IndexRow.BYTES);
         if (space.freeBytes() >= needed) return Optional.empty();
-        return Optional.of("vacuuming " + rewrite.volume() + " needs " + needed + " free bytes, but only " + space.freeBytes() + " are available; free up space or move volumes elsewhere");
+        return Optional.of("vacuuming " + rewrite.volume() + " needs " + needed + " free bytes, but only "
+                + space.freeBytes() + " are available; free up space or move volumes elsewhere");
     }
 
     private ByteRateLimiter rate() {
@@ -173,9 +193,11 @@ final class Compaction implements RewriteOwner {
     private CommitResult commit(Work current) throws IOException {
         CompactedFiles newFiles = current.newFiles;
         IncrementalCopy catchUp = current.catchUp;
-        if (newFiles == null || catchUp == null) throw new IllegalStateException("cannot commit without compacted files");
+        if (newFiles == null || catchUp == null)
+            throw new IllegalStateException("cannot commit without compacted files");
         if (!newFiles.exist()) {
-            return new CommitResult.NothingCompacted("compact swap aborted: missing .cpd/.cpx of " + current.rewrite.volume());
+            return new CommitResult.NothingCompacted(
+                    "compact swap aborted: missing .cpd/.cpx of " + current.rewrite.volume());
         }
         ByteRateLimiter limited = new ByteRateLimiter(options.bytesPerSecond(), ticker, sleeper, this::checkUnmounting);
         ByteRateLimiter unlimited = new ByteRateLimiter(0, ticker, sleeper, this::checkUnmounting);
@@ -192,7 +214,8 @@ final class Compaction implements RewriteOwner {
             }
             if (newFiles.unsyncedBytes() > LAST_SYNC_BYTES) newFiles.sync();
             if (gap > LAST_ROUND_BYTES) continue;
-            Optional<CommitResult> result = current.rewrite.withWriteLock(() -> lastRound(current, newFiles, catchUp, unlimited));
+            Optional<CommitResult> result =
+                    current.rewrite.withWriteLock(() -> lastRound(current, newFiles, catchUp, unlimited));
             if (result.isEmpty()) continue;
             if (result.get() instanceof CommitResult.Committed committed) {
                 current.swap.finish();
@@ -200,11 +223,13 @@ final class Compaction implements RewriteOwner {
             }
             return result.get();
         }
-        return new CommitResult.Outpaced("vacuum cannot keep up with writes to " + current.rewrite.volume() + "; retry later");
+        return new CommitResult.Outpaced(
+                "vacuum cannot keep up with writes to " + current.rewrite.volume() + "; retry later");
     }
 
-    private Optional<CommitResult> lastRound(Work current, CompactedFiles newFiles, IncrementalCopy catchUp,
-            ByteRateLimiter unlimited) throws IOException {
+    private Optional<CommitResult> lastRound(
+            Work current, CompactedFiles newFiles, IncrementalCopy catchUp, ByteRateLimiter unlimited)
+            throws IOException {
         Volume volume = current.rewrite.volume();
         Ends now = current.rewrite.ends();
         if (catchUp.gapBytes(now) > LAST_ROUND_BYTES) return Optional.empty();
@@ -215,8 +240,13 @@ final class Compaction implements RewriteOwner {
         boolean wasReadOnly = !volume.readOnly().isWritable();
         current.swap.install(newFiles);
         current.keepFiles = true;
-        LOG.info("{}: vacuumed from {} to {} bytes", volume, now.datEnd(), newFiles.ends().datEnd());
-        return Optional.of(new CommitResult.Committed(wasReadOnly, newFiles.ends().datEnd(), volume.numbers().revision()));
+        LOG.info(
+                "{}: vacuumed from {} to {} bytes",
+                volume,
+                now.datEnd(),
+                newFiles.ends().datEnd());
+        return Optional.of(new CommitResult.Committed(
+                wasReadOnly, newFiles.ends().datEnd(), volume.numbers().revision()));
     }
 
     /**
@@ -232,7 +262,7 @@ final class Compaction implements RewriteOwner {
         if (now == Phase.COMMITTING) return new CleanupResult.Committing("the vacuum is being committed");
         if (now == Phase.COMPACTING && !observer.isCancelled()) {
             return new CleanupResult.Committing(
-                    "another caller is waiting for a running vacuum, which will remove its own files if it" + " fails");
+                    "another caller is waiting for a running vacuum, which will remove its own files if it fails");
         }
         stop();
         return new CleanupResult.Clean();
@@ -244,7 +274,8 @@ final class Compaction implements RewriteOwner {
         current.keepFiles = rewrite.disk().exists(rewrite.files().compactionCommit());
         end(current);
         return current.keepFiles
-                ? new CleanupResult.Committing("commit marker " + rewrite.files().compactionCommit() + " exists, so the vacuum was already committed")
+                ? new CleanupResult.Committing("commit marker "
+                        + rewrite.files().compactionCommit() + " exists, so the vacuum was already committed")
                 : new CleanupResult.Clean();
     }
 
@@ -304,8 +335,10 @@ final class Compaction implements RewriteOwner {
             if (current.newFiles != null) current.newFiles.close();
             if (!current.keepFiles) current.swap.removeNewFiles();
         } catch (IOException failed) {
-            LOG.warn("{}: failed to delete vacuum files; they will be removed by the next vacuum or restart: {}",
-                    current.rewrite.volume(), failed.getMessage());
+            LOG.warn(
+                    "{}: failed to delete vacuum files; they will be removed by the next vacuum or restart: {}",
+                    current.rewrite.volume(),
+                    failed.getMessage());
         } finally {
             current.rewrite.close();
             synchronized (this) {

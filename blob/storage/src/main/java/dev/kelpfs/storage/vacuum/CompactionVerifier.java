@@ -19,12 +19,16 @@ final class CompactionVerifier {
     private final ByteRateLimiter.Checkpoint checkpoint;
     private final RecordSource records;
 
-    CompactionVerifier(VolumeRewrite rewrite, CompactedFiles copy, ByteRateLimiter rate, ByteRateLimiter.Checkpoint checkpoint) {
+    CompactionVerifier(
+            VolumeRewrite rewrite, CompactedFiles copy, ByteRateLimiter rate, ByteRateLimiter.Checkpoint checkpoint) {
         this.rewrite = rewrite;
         this.copy = copy;
         this.rate = rate;
         this.checkpoint = checkpoint;
-        this.records = new RecordSource(copy.dat(), rewrite.files().compactedDat(), rewrite.version(),
+        this.records = new RecordSource(
+                copy.dat(),
+                rewrite.files().compactedDat(),
+                rewrite.version(),
                 copy.ends().datEnd());
     }
 
@@ -37,13 +41,18 @@ final class CompactionVerifier {
      */
     void run(long datEnd, long skipped) throws IOException {
         try {
-            IndexFile.walk(copy.idx(), 0, copy.ends().idxEnd() / IndexRow.BYTES, (_, keyBits, entry) -> row(keyBits, entry));
+            IndexFile.walk(
+                    copy.idx(), 0, copy.ends().idxEnd() / IndexRow.BYTES, (_, keyBits, entry) -> row(keyBits, entry));
         } catch (CorruptRecordException corruption) {
-            throw new IOException("vacuum of " + rewrite.volume() + " failed read-back verification (" + corruption.getMessage() + "); the old files remain in use, check the disk", corruption);
+            throw new IOException(
+                    "vacuum of " + rewrite.volume() + " failed read-back verification (" + corruption.getMessage()
+                            + "); the old files remain in use, check the disk",
+                    corruption);
         }
         long missing = LiveRecords.missing(rewrite.index(), copy.index(), datEnd, rewrite.version());
         if (missing > skipped) {
-            throw new IOException("vacuum of " + rewrite.volume() + " missed " + (missing - skipped) + " needles; the old files remain in use");
+            throw new IOException("vacuum of " + rewrite.volume() + " missed " + (missing - skipped)
+                    + " needles; the old files remain in use");
         }
     }
 
@@ -53,7 +62,10 @@ final class CompactionVerifier {
         int bodyBytes = IndexEntry.bodyBytes(entry);
         RecordVersion version = rewrite.version();
         if (copy.index().find(keyBits) != entry) {
-            throw new CorruptRecordException(records.path(), offset, "the row for key " + Long.toHexString(keyBits) + " does not match what was written");
+            throw new CorruptRecordException(
+                    records.path(),
+                    offset,
+                    "the row for key " + Long.toHexString(keyBits) + " does not match what was written");
         }
         if (records.isSmall(bodyBytes)) {
             NeedleRecord.parse(records.record(offset, bodyBytes), version, keyBits, bodyBytes, records.path(), offset);

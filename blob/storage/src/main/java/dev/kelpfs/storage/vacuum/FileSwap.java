@@ -100,7 +100,8 @@ final class FileSwap {
     }
 
     private IncompleteSwapException incompleteSwap(String problem, IOException cause) {
-        String message = files.dat() + " " + problem + ", because of a disk error during vacuum (" + cause.getMessage() + "); restart the server on a healthy disk to complete or roll back the vacuum";
+        String message = files.dat() + " " + problem + ", because of a disk error during vacuum (" + cause.getMessage()
+                + "); restart the server on a healthy disk to complete or roll back the vacuum";
         rewrite.markHalfSwapped(message);
         return new IncompleteSwapException(message, cause);
     }
@@ -113,7 +114,10 @@ final class FileSwap {
             disk.delete(files.compactionCommit());
             disk.syncDirectory(files.dataDirectory());
         } catch (IOException failed) {
-            LOG.warn("{}: post-vacuum cleanup failed and will be retried on the next start: {}", files.dat(), failed.getMessage());
+            LOG.warn(
+                    "{}: post-vacuum cleanup failed and will be retried on the next start: {}",
+                    files.dat(),
+                    failed.getMessage());
         }
     }
 }

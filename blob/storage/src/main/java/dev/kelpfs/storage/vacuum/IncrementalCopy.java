@@ -29,7 +29,12 @@ final class IncrementalCopy {
      * @param from the end offsets of the old files when the copy began
      */
     IncrementalCopy(
-            VolumeRewrite rewrite, RecordSource source, RecordCopier copier, CompactedFiles target, RemovedKeys removed, Ends from) {
+            VolumeRewrite rewrite,
+            RecordSource source,
+            RecordCopier copier,
+            CompactedFiles target,
+            RemovedKeys removed,
+            Ends from) {
         this.rewrite = rewrite;
         this.source = source;
         this.copier = copier;
@@ -50,10 +55,11 @@ final class IncrementalCopy {
      */
     void round(Ends to, ByteRateLimiter rate) throws IOException {
         source.limit(to.datEnd());
-        IndexFile.walk(rewrite.idx(), done.idxEnd() / IndexRow.BYTES, to.idxEnd() / IndexRow.BYTES, (_, keyBits, entry) -> {
-            rewrite.readListener(() -> copyRow(keyBits, entry));
-            rate.acquire(rewrite.version().recordBytes(IndexEntry.bodyBytes(entry)));
-        });
+        IndexFile.walk(
+                rewrite.idx(), done.idxEnd() / IndexRow.BYTES, to.idxEnd() / IndexRow.BYTES, (_, keyBits, entry) -> {
+                    rewrite.readListener(() -> copyRow(keyBits, entry));
+                    rate.acquire(rewrite.version().recordBytes(IndexEntry.bodyBytes(entry)));
+                });
         done = to;
     }
 
@@ -63,7 +69,8 @@ final class IncrementalCopy {
             boolean isCurrent = IndexEntry.isLive(now) && IndexEntry.offset(now) == IndexEntry.offset(entry);
             return isCurrent && copier.copy(keyBits, now, RecordCopier.Filter.ALL);
         }
-        boolean deleted = !IndexEntry.isLive(now) && IndexEntry.isLive(target.index().find(keyBits));
+        boolean deleted =
+                !IndexEntry.isLive(now) && IndexEntry.isLive(target.index().find(keyBits));
         if (deleted) copier.copyDeletion(keyBits, entry, rewrite.nowEpochNanos());
         else if (!IndexEntry.isLive(now)) removed.add(keyBits);
         return deleted;

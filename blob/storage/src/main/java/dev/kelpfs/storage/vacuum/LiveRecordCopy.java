@@ -46,7 +46,12 @@ final class LiveRecordCopy {
      * @param liveEnd records at or beyond this offset do not count as live
      */
     LiveRecordCopy(
-            VolumeRewrite rewrite, RecordCopier copier, RewrittenIndex target, RemovedKeys removed, Ends start, long liveEnd,
+            VolumeRewrite rewrite,
+            RecordCopier copier,
+            RewrittenIndex target,
+            RemovedKeys removed,
+            Ends start,
+            long liveEnd,
             boolean dropUnreadable) {
         this.rewrite = rewrite;
         this.copier = copier;
@@ -76,7 +81,8 @@ final class LiveRecordCopy {
                         if (LiveRecords.isLiveBefore(entry, start.datEnd())) audit.addLive(entry);
                         return true;
                     });
-                    if (!LiveRecords.isCopied(target, keyBits, entry, rewrite.version())) copy(keyBits, entry, rate, observer);
+                    if (!LiveRecords.isCopied(target, keyBits, entry, rewrite.version()))
+                        copy(keyBits, entry, rate, observer);
                 } else {
                     rewrite.readListener(() -> {
                         audit.addDead(keyBits, entry);
@@ -95,12 +101,14 @@ final class LiveRecordCopy {
 
     // The index may have an entry with no matching row, because the row conflicted with its record when the volume was
     // opened or has been corrupted since.
-    private void copyWithoutRow(ByteRateLimiter rate, CompactObserver observer, ByteRateLimiter.Checkpoint checkpoint) throws IOException {
+    private void copyWithoutRow(ByteRateLimiter rate, CompactObserver observer, ByteRateLimiter.Checkpoint checkpoint)
+            throws IOException {
         if (LiveRecords.missing(rewrite.index(), target, liveEnd, rewrite.version()) <= skipped()) return;
         Set<Long> keys = new HashSet<>();
         rewrite.index().forEach((keyBits, entry) -> {
             boolean copied = LiveRecords.isCopied(target, keyBits, entry, rewrite.version());
-            if (LiveRecords.isLiveBefore(entry, liveEnd) && !copied && !droppedKeys.contains(keyBits)) keys.add(keyBits);
+            if (LiveRecords.isLiveBefore(entry, liveEnd) && !copied && !droppedKeys.contains(keyBits))
+                keys.add(keyBits);
         });
         // The pass over the index recounts the expired records.
         expired = 0;
@@ -113,7 +121,8 @@ final class LiveRecordCopy {
 
     private void copy(long keyBits, long entry, ByteRateLimiter rate, CompactObserver observer) throws IOException {
         try {
-            boolean wasCopied = rewrite.readListener(() -> copier.copy(keyBits, entry, record -> !expiry.isExpired(record)));
+            boolean wasCopied =
+                    rewrite.readListener(() -> copier.copy(keyBits, entry, record -> !expiry.isExpired(record)));
             if (wasCopied) {
                 copied++;
             } else {
@@ -136,7 +145,11 @@ final class LiveRecordCopy {
 
     private void skip(long keyBits, String detail, CompactObserver observer) throws IOException {
         if (!dropUnreadable) throw new UnreadableRecordException(keyBits, detail);
-        LOG.warn("{}: dropped the unreadable record for key {}: {}", rewrite.volume(), Long.toHexString(keyBits), detail);
+        LOG.warn(
+                "{}: dropped the unreadable record for key {}: {}",
+                rewrite.volume(),
+                Long.toHexString(keyBits),
+                detail);
         observer.dropped(keyBits, detail);
     }
 

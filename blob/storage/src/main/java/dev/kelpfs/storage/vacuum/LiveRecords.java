@@ -46,6 +46,7 @@ final class LiveRecords {
     static boolean isCopied(RewrittenIndex copy, long keyBits, long entry, RecordVersion version) {
         long copied = copy.find(keyBits);
         return IndexEntry.isLive(copied)
-                && version.recordBytes(IndexEntry.bodyBytes(copied)) == version.recordBytes(IndexEntry.bodyBytes(entry));
+                && version.recordBytes(IndexEntry.bodyBytes(copied))
+                        == version.recordBytes(IndexEntry.bodyBytes(entry));
     }
 }

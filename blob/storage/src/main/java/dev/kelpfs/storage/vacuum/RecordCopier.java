@@ -52,7 +52,8 @@ final class RecordCopier {
             try {
                 return copy(keyBits, offset, bodyBytes, filter);
             } catch (CorruptRecordException corruption) {
-                int bodyBytesInRecord = RecordReader.bodyBytes(source.file(), source.path(), source.version(), offset, bodyBytes);
+                int bodyBytesInRecord =
+                        RecordReader.bodyBytes(source.file(), source.path(), source.version(), offset, bodyBytes);
                 if (bodyBytesInRecord == bodyBytes) throw corruption;
                 return copy(keyBits, offset, bodyBytesInRecord, filter);
             }
@@ -71,8 +72,8 @@ final class RecordCopier {
 
     private boolean copySmall(long keyBits, long offset, int bodyBytes, Filter filter) throws IOException {
         ByteBuffer bytes = source.record(offset, bodyBytes);
-        NeedleMetadata record =
-                NeedleRecord.parse(bytes, source.version(), keyBits, bodyBytes, source.path(), offset).metadata();
+        NeedleMetadata record = NeedleRecord.parse(bytes, source.version(), keyBits, bodyBytes, source.path(), offset)
+                .metadata();
         if (!filter.accepts(record)) return false;
         target.write(bytes.slice(0, NeedleHeader.BYTES + bodyBytes));
         target.write(encoder.encodeTail(bodyBytes, bodyBytes == 0 ? 0 : record.checksum(), record.appendEpochNanos()));
@@ -93,8 +94,11 @@ final class RecordCopier {
             copy(dataEnd, offset + NeedleHeader.BYTES + bodyBytes, offset, null);
             int plain = (int) crc.getValue();
             if (!NeedleChecksum.matches(record.checksum(), plain)) {
-                throw new CorruptRecordException(source.path(), offset, "checksum of key " + Long.toHexString(keyBits) + " is "
-                        + record.etag() + ", expected " + NeedleChecksum.etag(plain));
+                throw new CorruptRecordException(
+                        source.path(),
+                        offset,
+                        "checksum of key " + Long.toHexString(keyBits) + " is " + record.etag() + ", expected "
+                                + NeedleChecksum.etag(plain));
             }
             target.write(encoder.encodeTail(bodyBytes, plain, record.appendEpochNanos()));
             return true;
@@ -110,7 +114,8 @@ final class RecordCopier {
             piece.clear().limit((int) Math.min(piece.capacity(), to - at));
             while (piece.hasRemaining()) {
                 if (source.file().read(piece, at + piece.position()) < 0) {
-                    throw new CorruptRecordException(source.path(), recordOffset, "unexpected end of file inside the record");
+                    throw new CorruptRecordException(
+                            source.path(), recordOffset, "unexpected end of file inside the record");
                 }
             }
             piece.flip();
@@ -144,6 +149,7 @@ final class RecordCopier {
     private NeedleMetadata marker(long keyBits, long entry) throws IOException {
         long offset = IndexEntry.offset(entry);
         if (offset == 0) throw new CorruptRecordException(source.path(), 0, "the row does not point to a marker");
-        return NeedleRecord.parse(source.record(offset, 0), source.version(), keyBits, 0, source.path(), offset).metadata();
+        return NeedleRecord.parse(source.record(offset, 0), source.version(), keyBits, 0, source.path(), offset)
+                .metadata();
     }
 }

@@ -85,6 +85,7 @@ final class RecordSource {
         }
         windowEnd = offset + window.position();
         window.clear();
-        if (windowEnd < offset + bytes) throw new CorruptRecordException(path, offset, "unexpected end of file inside the record");
+        if (windowEnd < offset + bytes)
+            throw new CorruptRecordException(path, offset, "unexpected end of file inside the record");
     }
 }

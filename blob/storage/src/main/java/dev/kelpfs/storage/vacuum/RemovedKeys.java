@@ -28,12 +28,17 @@ final class RemovedKeys {
 
     /** Starts with the keys from earlier vacuums. */
     static RemovedKeys begin(VolumeRewrite rewrite) throws IOException {
-        Optional<Tombstones> earlier =
-                Tombstones.read(rewrite.disk(), rewrite.files(), rewrite.dat(), rewrite.volume().numbers().revision());
+        Optional<Tombstones> earlier = Tombstones.read(
+                rewrite.disk(),
+                rewrite.files(),
+                rewrite.dat(),
+                rewrite.volume().numbers().revision());
         RemovedKeys removed = new RemovedKeys(rewrite);
-        earlier.ifPresentOrElse(known -> known.forEach(keyBits -> {
-            if (!IndexEntry.isLive(rewrite.index().find(keyBits))) removed.add(keyBits);
-        }), removed.keys::invalidate);
+        earlier.ifPresentOrElse(
+                known -> known.forEach(keyBits -> {
+                    if (!IndexEntry.isLive(rewrite.index().find(keyBits))) removed.add(keyBits);
+                }),
+                removed.keys::invalidate);
         return removed;
     }
 
@@ -59,7 +64,12 @@ final class RemovedKeys {
             Optional<long[]> all = keys.sorted();
             if (all.isEmpty()) rewrite.disk().delete(rewrite.files().tombstones());
             else {
-                Tombstones.write(rewrite.disk(), rewrite.files(), all.get(), rewrite.volume().numbers().revision(), datBytes,
+                Tombstones.write(
+                        rewrite.disk(),
+                        rewrite.files(),
+                        all.get(),
+                        rewrite.volume().numbers().revision(),
+                        datBytes,
                         startEpochNanos);
             }
         } catch (IOException failed) {

@@ -10,7 +10,10 @@ final class UnreadableRecordException extends IOException {
     private final long keyBits;
 
     UnreadableRecordException(long keyBits, CorruptRecordException corruption) {
-        super("unreadable live record: " + corruption.getMessage() + "; repair the needle from another replica, or have the vacuum drop it", corruption);
+        super(
+                "unreadable live record: " + corruption.getMessage()
+                        + "; repair the needle from another replica, or have the vacuum drop it",
+                corruption);
         this.keyBits = keyBits;
     }
 

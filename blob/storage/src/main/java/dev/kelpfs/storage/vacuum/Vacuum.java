@@ -27,8 +27,13 @@ public final class Vacuum {
             new CommitResult.NothingCompacted("compact swap aborted: missing .cpd/.cpx; compact the volume first");
 
     private static final int MAX_CLAIM_ATTEMPTS = 3;
-    private static final Set<ReadOnlyCause> BROKEN = EnumSet.of(ReadOnlyCause.CORRUPT, ReadOnlyCause.UNWRITABLE,
-            ReadOnlyCause.SYNC_FAILED, ReadOnlyCause.VANISHED, ReadOnlyCause.DEVICE_ERRORS, ReadOnlyCause.STUCK_TAIL,
+    private static final Set<ReadOnlyCause> BROKEN = EnumSet.of(
+            ReadOnlyCause.CORRUPT,
+            ReadOnlyCause.UNWRITABLE,
+            ReadOnlyCause.SYNC_FAILED,
+            ReadOnlyCause.VANISHED,
+            ReadOnlyCause.DEVICE_ERRORS,
+            ReadOnlyCause.STUCK_TAIL,
             ReadOnlyCause.HALF_VACUUMED);
     private static final Set<ReadOnlyCause> BROKEN_EXCEPT_CORRUPT = broken(ReadOnlyCause.CORRUPT);
     private static final Set<ReadOnlyCause> MARKED = EnumSet.of(ReadOnlyCause.MARKED, ReadOnlyCause.MARKED_CAN_DELETE);
@@ -70,7 +75,8 @@ public final class Vacuum {
                     return new CompactResult.Unmounted();
                 }
                 case RewriteLockResult.Held(RewriteOwner owner) -> {
-                    if (!(owner instanceof Compaction other) || !other.endIfReady()) return new CompactResult.AlreadyRunning();
+                    if (!(owner instanceof Compaction other) || !other.endIfReady())
+                        return new CompactResult.AlreadyRunning();
                 }
             }
         }
@@ -112,7 +118,9 @@ public final class Vacuum {
      *     recovers it; no acknowledged data is lost either way
      */
     public CommitResult commit(Volume volume) throws IOException {
-        return volume.rewriter().orElse(null) instanceof Compaction compaction ? compaction.commit() : NOTHING_COMPACTED;
+        return volume.rewriter().orElse(null) instanceof Compaction compaction
+                ? compaction.commit()
+                : NOTHING_COMPACTED;
     }
 
     /**
@@ -139,7 +147,8 @@ public final class Vacuum {
                     return new CleanupResult.Clean();
                 }
                 case RewriteLockResult.Held(RewriteOwner owner) -> {
-                    if (!(owner instanceof Compaction other)) return new CleanupResult.Committing(volume + " is being rewritten");
+                    if (!(owner instanceof Compaction other))
+                        return new CleanupResult.Committing(volume + " is being rewritten");
                     if (other.cleanUp() instanceof CleanupResult.Committing busy) return busy;
                 }
             }

@@ -83,7 +83,10 @@ final class AppendLog {
             if (file.size() > end) file.truncate(end);
         } catch (IOException failed) {
             cause.addSuppressed(failed);
-            throw new UntruncatableTailException("append to " + generation.datPath + " failed and the file could not be truncated back to " + end + "; restart the server on a healthy disk to repair the volume", cause);
+            throw new UntruncatableTailException(
+                    "append to " + generation.datPath + " failed and the file could not be truncated back to " + end
+                            + "; restart the server on a healthy disk to repair the volume",
+                    cause);
         }
     }
 }

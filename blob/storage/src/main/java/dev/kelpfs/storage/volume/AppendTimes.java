@@ -138,8 +138,12 @@ final class AppendTimes {
         long offset = IndexEntry.offset(entry);
         int bodyBytes = Math.max(0, IndexEntry.bodyBytes(entry));
         ByteBuffer time = ByteBuffer.allocate(Long.BYTES);
-        RecordReader.readFully(generation.dat, generation.datPath, time,
-                offset + NeedleHeader.BYTES + bodyBytes + Integer.BYTES, offset);
+        RecordReader.readFully(
+                generation.dat,
+                generation.datPath,
+                time,
+                offset + NeedleHeader.BYTES + bodyBytes + Integer.BYTES,
+                offset);
         return time.getLong(0);
     }
 }

@@ -36,11 +36,13 @@ public final class AppendedRecords implements AutoCloseable {
      * @param generation already acquired by the caller; released on failure
      * @param rows the number of rows, all of whose records end before {@code end}
      */
-    static AppendedRecords after(long epochNanos, Volume volume, FileGeneration generation, long rows, long end) throws IOException {
+    static AppendedRecords after(long epochNanos, Volume volume, FileGeneration generation, long rows, long end)
+            throws IOException {
         boolean completed = false;
         try {
             AppendTimes times = new AppendTimes(generation, rows);
-            long first = generation.version == RecordVersion.V3 ? volume.guarded(() -> times.firstAfter(epochNanos)) : 0;
+            long first =
+                    generation.version == RecordVersion.V3 ? volume.guarded(() -> times.firstAfter(epochNanos)) : 0;
             long from = volume.guarded(() -> times.startOf(first, end));
             completed = true;
             return new AppendedRecords(volume, generation, first, rows, from, end);
@@ -94,8 +96,8 @@ public final class AppendedRecords implements AutoCloseable {
         IndexFile.walk(generation.idx, firstRow, endRow, (_, keyBits, entry) -> {
             if (IndexEntry.offset(entry) == 0) return;
             int bodyBytes = IndexEntry.bodyBytes(entry);
-            visitor.record(new Appended(new NeedleKey(keyBits), IndexEntry.offset(entry), Math.max(0, bodyBytes),
-                    bodyBytes < 0));
+            visitor.record(new Appended(
+                    new NeedleKey(keyBits), IndexEntry.offset(entry), Math.max(0, bodyBytes), bodyBytes < 0));
         });
     }
 
@@ -108,10 +110,12 @@ public final class AppendedRecords implements AutoCloseable {
      */
     public int read(ByteBuffer target, long offset) throws IOException {
         if (offset < from || offset + target.remaining() > end) {
-            throw new IllegalArgumentException("range " + offset + " to " + (offset + target.remaining()) + " is outside " + from + " to " + end);
+            throw new IllegalArgumentException(
+                    "range " + offset + " to " + (offset + target.remaining()) + " is outside " + from + " to " + end);
         }
         int got = volume.guarded(() -> generation.dat.read(target, offset));
-        if (got <= 0) throw new CorruptRecordException(generation.datPath, offset, "unexpected end of file before offset " + end);
+        if (got <= 0)
+            throw new CorruptRecordException(generation.datPath, offset, "unexpected end of file before offset " + end);
         return got;
     }
 

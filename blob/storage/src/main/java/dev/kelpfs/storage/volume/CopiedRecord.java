@@ -60,24 +60,26 @@ public final class CopiedRecord {
         }
         RawRecord record = RawRecord.of(bytes, version, header.bodyBytes(), source, 0);
         switch (replica.append(header.key(), record, Durability.PROCESS_DEATH)) {
-            case AppendResult.Stored _, AppendResult.Unchanged _ -> { }
+            case AppendResult.Stored _, AppendResult.Unchanged _ -> {}
             case AppendResult.ReadOnly(var reason) -> throw new IOException(replica + " is read-only: " + reason);
             case AppendResult.VolumeFull(var detail) -> throw new IOException(replica + " is full: " + detail);
             case AppendResult.DiskFull(var detail) -> throw new IOException(detail);
             case AppendResult.Busy _ -> throw new IOException("too many queued writes to " + replica + "; retry later");
             case AppendResult.Unmounted _ -> throw new IOException(replica + " was unmounted concurrently");
-            case AppendResult.WrongCookie _ -> throw new IllegalStateException("unexpected cookie mismatch for a raw record");
+            case AppendResult.WrongCookie _ ->
+                throw new IllegalStateException("unexpected cookie mismatch for a raw record");
         }
     }
 
     private static void delete(Volume replica, NeedleKey key) throws IOException {
         switch (replica.delete(key, Optional.empty(), Durability.PROCESS_DEATH)) {
-            case DeleteResult.Deleted _, DeleteResult.NotFound _ -> { }
+            case DeleteResult.Deleted _, DeleteResult.NotFound _ -> {}
             case DeleteResult.ReadOnly(var reason) -> throw new IOException(replica + " is read-only: " + reason);
             case DeleteResult.DiskFull(var detail) -> throw new IOException(detail);
             case DeleteResult.Busy _ -> throw new IOException("too many queued writes to " + replica + "; retry later");
             case DeleteResult.Unmounted _ -> throw new IOException(replica + " was unmounted concurrently");
-            case DeleteResult.WrongCookie _ -> throw new IllegalStateException("unexpected cookie mismatch for a deletion without a cookie");
+            case DeleteResult.WrongCookie _ ->
+                throw new IllegalStateException("unexpected cookie mismatch for a deletion without a cookie");
         }
     }
 }

@@ -64,7 +64,8 @@ public final class DataHashScan {
      *
      * @param isWanted selects the groups; see {@link VolumeDigest#group}
      */
-    public static void visit(Volume volume, IntPredicate isWanted, ByteRateLimiter rate, Visitor visitor) throws IOException {
+    public static void visit(Volume volume, IntPredicate isWanted, ByteRateLimiter rate, Visitor visitor)
+            throws IOException {
         FileGeneration generation = volume.acquire();
         if (generation == null) return;
         try {
@@ -109,7 +110,11 @@ public final class DataHashScan {
         long first = done;
         return volume.withWriteLock(() -> {
             if (volume.writer().dataHashes() != hashes) return false;
-            IndexFile.walk(generation.idx, first, volume.log().idxEnd() / IndexRow.BYTES, (_, keyBits, entry) -> add(keyBits, entry));
+            IndexFile.walk(
+                    generation.idx,
+                    first,
+                    volume.log().idxEnd() / IndexRow.BYTES,
+                    (_, keyBits, entry) -> add(keyBits, entry));
             if (!count()) return false;
             hashes.cover(volume.log().datEnd());
             return true;

@@ -79,6 +79,8 @@ final class DataHashes {
     // The checksum of an empty file is never read.
     private void toggle(long keyBits, long entry, int checksum) {
         int group = VolumeDigest.group(keyBits);
-        groups.set(group, groups.get(group) ^ VolumeDigest.ofFile(keyBits, IndexEntry.bodyBytes(entry) == 0 ? 0 : checksum));
+        groups.set(
+                group,
+                groups.get(group) ^ VolumeDigest.ofFile(keyBits, IndexEntry.bodyBytes(entry) == 0 ? 0 : checksum));
     }
 }

@@ -42,7 +42,13 @@ final class FileGeneration implements RecordFile {
      * @param diskThreads used to close the files when the last reader must not block
      */
     FileGeneration(
-            DiskFile dat, DiskFile idx, Path datPath, NeedleIndex index, RecordVersion version, int revision, Executor diskThreads) {
+            DiskFile dat,
+            DiskFile idx,
+            Path datPath,
+            NeedleIndex index,
+            RecordVersion version,
+            int revision,
+            Executor diskThreads) {
         this.dat = dat;
         this.idx = idx;
         this.datPath = datPath;
@@ -113,7 +119,9 @@ final class FileGeneration implements RecordFile {
     /** Decrements the reference count and returns whether it reached zero. */
     private boolean decrement() {
         int remaining = refCount.decrementAndGet();
-        if (remaining < 0) throw new IllegalStateException("generation of " + datPath + " was released more times than it was acquired");
+        if (remaining < 0)
+            throw new IllegalStateException(
+                    "generation of " + datPath + " was released more times than it was acquired");
         return remaining == 0;
     }
 

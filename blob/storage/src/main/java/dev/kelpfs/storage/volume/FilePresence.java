@@ -21,7 +21,8 @@ final class FilePresence {
     synchronized Optional<String> problem(Disk disk, FileGeneration generation) {
         Optional<Object> found = disk.identity(generation.datPath);
         if (found.isEmpty()) {
-            return Optional.of(generation.datPath + " has disappeared; mount its disk or restore it from a copy, then restart the server");
+            return Optional.of(generation.datPath
+                    + " has disappeared; mount its disk or restore it from a copy, then restart the server");
         }
         if (checked != generation) {
             checked = generation;
@@ -33,7 +34,8 @@ final class FilePresence {
         // Require two consecutive mismatches, because a vacuum renames its file shortly before the generation changes.
         boolean isReplaced = differs && differed;
         differed = differs;
-        return isReplaced ? Optional.of(generation.datPath + " was replaced while in use; restart the server to use the new file")
+        return isReplaced
+                ? Optional.of(generation.datPath + " was replaced while in use; restart the server to use the new file")
                 : Optional.empty();
     }
 }

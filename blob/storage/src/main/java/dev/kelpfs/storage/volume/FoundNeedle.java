@@ -28,6 +28,7 @@ public final class FoundNeedle implements AutoCloseable {
     private final long offset;
     /** The length from the index, until the record itself shows a different one. */
     private int bodyBytes;
+
     private boolean closed;
 
     /**
@@ -107,7 +108,10 @@ public final class FoundNeedle implements AutoCloseable {
             target.limit(limit);
         }
         if (!isComplete(target)) {
-            throw new CorruptRecordException(file.path(), offset, "unexpected end of file inside the record for key " + Long.toHexString(keyBits));
+            throw new CorruptRecordException(
+                    file.path(),
+                    offset,
+                    "unexpected end of file inside the record for key " + Long.toHexString(keyBits));
         }
     }
 
@@ -120,7 +124,9 @@ public final class FoundNeedle implements AutoCloseable {
         if (!isComplete(complete)) throw new IllegalStateException("record has not been fully read");
         complete.order(ByteOrder.BIG_ENDIAN);
         int recorded = NeedleHeader.bodyBytes(complete, 0);
-        int valid = recorded == bodyBytes || !RecordReader.isPossibleLength(file.version(), bodyBytes, recorded) ? bodyBytes : recorded;
+        int valid = recorded == bodyBytes || !RecordReader.isPossibleLength(file.version(), bodyBytes, recorded)
+                ? bodyBytes
+                : recorded;
         NeedleRecord record = NeedleRecord.parse(complete, file.version(), keyBits, valid, file.path(), offset);
         bodyBytes = valid;
         return record;
@@ -158,7 +164,8 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     private interface Check {
-        NeedleMetadata of(DiskFile dat, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes) throws IOException;
+        NeedleMetadata of(DiskFile dat, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes)
+                throws IOException;
     }
 
     private NeedleMetadata checked(Check check) throws IOException {
@@ -181,7 +188,8 @@ public final class FoundNeedle implements AutoCloseable {
      * @throws CorruptRecordException on a premature end of file
      */
     public int readData(ByteBuffer target, long dataOffset) throws IOException {
-        if (dataOffset + target.remaining() > bodyBytes) throw new IllegalArgumentException("read at offset " + dataOffset + " extends past the data");
+        if (dataOffset + target.remaining() > bodyBytes)
+            throw new IllegalArgumentException("read at offset " + dataOffset + " extends past the data");
         int got = device.guarded(() -> file.data().read(target, dataAt() + dataOffset));
         if (got <= 0) throw new CorruptRecordException(file.path(), offset, "unexpected end of file inside the data");
         return got;
@@ -198,12 +206,14 @@ public final class FoundNeedle implements AutoCloseable {
      * {@link DiskFile#send}.
      */
     public long sendData(int socket, long dataOffset, long bytes) throws IOException {
-        if (dataOffset + bytes > bodyBytes) throw new IllegalArgumentException("send at offset " + dataOffset + " extends past the data");
+        if (dataOffset + bytes > bodyBytes)
+            throw new IllegalArgumentException("send at offset " + dataOffset + " extends past the data");
         return device.guarded(() -> file.data().send(socket, dataAt() + dataOffset, bytes));
     }
 
     private long dataAt() {
-        return offset + (file.version() == RecordVersion.V1 ? NeedleRecord.DATA_AT - Integer.BYTES : NeedleRecord.DATA_AT);
+        return offset
+                + (file.version() == RecordVersion.V1 ? NeedleRecord.DATA_AT - Integer.BYTES : NeedleRecord.DATA_AT);
     }
 
     /** Releases the files. */
@@ -221,7 +231,8 @@ public final class FoundNeedle implements AutoCloseable {
 
     private void checkCapacity(ByteBuffer target) {
         if (target.limit() < recordBytes()) {
-            throw new IllegalArgumentException("buffer of " + target.limit() + " bytes is too small for a record of " + recordBytes() + " bytes");
+            throw new IllegalArgumentException(
+                    "buffer of " + target.limit() + " bytes is too small for a record of " + recordBytes() + " bytes");
         }
     }
 }

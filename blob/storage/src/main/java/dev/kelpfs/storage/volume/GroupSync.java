@@ -36,10 +36,13 @@ final class GroupSync {
 
     @GuardedBy("lock")
     private long requested;
+
     @GuardedBy("lock")
     private long syncing;
+
     @GuardedBy("lock")
     private long durable;
+
     @GuardedBy("lock")
     private boolean running;
     /** Number of appends waiting when the last sync ended, including those it covered. */
@@ -48,6 +51,7 @@ final class GroupSync {
     /** Maximum time that the next sync waits for more appends. */
     @GuardedBy("lock")
     private long delayNanos;
+
     @GuardedBy("lock")
     private @Nullable IOException failure;
 
@@ -83,7 +87,8 @@ final class GroupSync {
                 enoughWaiting.signal();
             }
             while (durable < ticket && failure == null) changed.awaitUninterruptibly();
-            if (durable < ticket && failure != null) throw new IOException("sync failed: " + failure.getMessage(), failure);
+            if (durable < ticket && failure != null)
+                throw new IOException("sync failed: " + failure.getMessage(), failure);
         } finally {
             lock.unlock();
         }

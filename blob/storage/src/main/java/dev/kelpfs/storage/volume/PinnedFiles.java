@@ -108,8 +108,14 @@ public final class PinnedFiles implements AutoCloseable {
      * @param readListener notified of all bytes read
      */
     public DroppedRecordCheck checkDroppedRecords(DroppedRecordCheck.ReadListener readListener) throws IOException {
-        return new DroppedRecordCheck(generation.dat, generation.version, generation.index, files(), firstRecordAt(),
-                expected.dat(), readListener);
+        return new DroppedRecordCheck(
+                generation.dat,
+                generation.version,
+                generation.index,
+                files(),
+                firstRecordAt(),
+                expected.dat(),
+                readListener);
     }
 
     /**
@@ -121,7 +127,12 @@ public final class PinnedFiles implements AutoCloseable {
     public void verify(long keyBits, long entry) throws IOException {
         volume.guarded(() -> {
             if (IndexEntry.bodyBytes(entry) > 0) {
-                RecordReader.verify(generation.dat, generation.datPath, generation.version, IndexEntry.offset(entry), keyBits,
+                RecordReader.verify(
+                        generation.dat,
+                        generation.datPath,
+                        generation.version,
+                        IndexEntry.offset(entry),
+                        keyBits,
                         IndexEntry.bodyBytes(entry));
             } else {
                 verifyBodiless(keyBits, entry);
@@ -137,7 +148,11 @@ public final class PinnedFiles implements AutoCloseable {
                 // Deletion offsets wrap around to 0 beyond the largest offset that a row can represent.
                 || (deletion && isBodiless(keyBits, offset + IndexEntry.OFFSET_LIMIT_BYTES));
         if (!fits || (!deletion && IndexEntry.bodyBytes(entry) != 0)) {
-            throw new CorruptRecordException(generation.datPath, offset, "the index has " + (deletion ? "a deletion" : "an empty file") + " for key " + Long.toHexString(keyBits) + " at this offset, but the data file does not");
+            throw new CorruptRecordException(
+                    generation.datPath,
+                    offset,
+                    "the index has " + (deletion ? "a deletion" : "an empty file") + " for key "
+                            + Long.toHexString(keyBits) + " at this offset, but the data file does not");
         }
         boolean conflicts = switch (EmptyRecord.of(start, generation.version)) {
             case LIVE_EMPTY -> deletion;
@@ -145,8 +160,13 @@ public final class PinnedFiles implements AutoCloseable {
             case EITHER -> false;
         };
         if (conflicts) {
-            throw new CorruptRecordException(generation.datPath, offset, "key " + Long.toHexString(keyBits)
-                    + (deletion ? " is deleted in the index but is an empty file in the data file" : " is an empty file in the index but is deleted in the data file"));
+            throw new CorruptRecordException(
+                    generation.datPath,
+                    offset,
+                    "key " + Long.toHexString(keyBits)
+                            + (deletion
+                                    ? " is deleted in the index but is an empty file in the data file"
+                                    : " is an empty file in the index but is deleted in the data file"));
         }
     }
 

@@ -20,7 +20,11 @@ import java.nio.ByteBuffer;
 final class PriorRecord {
     private static final int PIECE_BYTES = 64 * 1024;
 
-    enum Verdict { YES, NO, WOULD_BLOCK }
+    enum Verdict {
+        YES,
+        NO,
+        WOULD_BLOCK
+    }
 
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(NeedleHeader.BYTES + Integer.BYTES);
 
@@ -54,13 +58,17 @@ final class PriorRecord {
         if (body == IndexEntry.DELETED_BODY_BYTES && header.bodyBytes() == 1) bodyBytes = 1;
         if (RecordReader.isPossibleLength(from.version, bodyBytes, header.bodyBytes())) bodyBytes = header.bodyBytes();
         if (header.key().bits() != keyBits || header.bodyBytes() != bodyBytes) {
-            throw new CorruptRecordException(generation.datPath, offset, "found key " + header.key() + " with "
-                    + header.bodyBytes() + " bytes, expected key " + Long.toHexString(keyBits) + " with " + bodyBytes);
+            throw new CorruptRecordException(
+                    generation.datPath,
+                    offset,
+                    "found key " + header.key() + " with " + header.bodyBytes() + " bytes, expected key "
+                            + Long.toHexString(keyBits) + " with " + bodyBytes);
         }
         cookie = header.cookie();
         int head = RecordReader.headBytes(generation.version);
         dataBytes = head == NeedleHeader.BYTES || bodyBytes == 0 ? bodyBytes : scratch.getInt(NeedleHeader.BYTES);
-        if (!fill(scratch.clear().limit(Integer.BYTES), offset + NeedleHeader.BYTES + bodyBytes, mayBlock)) return false;
+        if (!fill(scratch.clear().limit(Integer.BYTES), offset + NeedleHeader.BYTES + bodyBytes, mayBlock))
+            return false;
         checksum = scratch.getInt(0);
         return true;
     }
@@ -76,7 +84,9 @@ final class PriorRecord {
 
     /** Compares the record's cookie, data and metadata with the draft. Applies only to records with data. */
     Verdict compareTo(NeedleDraft draft, boolean mayBlock) throws IOException {
-        if (!cookie.equals(draft.cookie()) || dataBytes != draft.dataBytes() || bodyBytes != draft.bodyBytes(generation.version)) {
+        if (!cookie.equals(draft.cookie())
+                || dataBytes != draft.dataBytes()
+                || bodyBytes != draft.bodyBytes(generation.version)) {
             return Verdict.NO;
         }
         if (!NeedleChecksum.matches(checksum, draft.checksum())) return Verdict.NO;
@@ -103,7 +113,10 @@ final class PriorRecord {
         ByteBuffer expected = record.body();
         ByteBuffer piece = ByteBuffer.allocateDirect(Math.min(bodyBytes, PIECE_BYTES));
         for (int at = 0; at < bodyBytes; at += piece.limit()) {
-            fill(piece.clear().limit(Math.min(piece.capacity(), bodyBytes - at)), offset + NeedleHeader.BYTES + at, true);
+            fill(
+                    piece.clear().limit(Math.min(piece.capacity(), bodyBytes - at)),
+                    offset + NeedleHeader.BYTES + at,
+                    true);
             if (!piece.flip().equals(expected.slice(at, piece.limit()))) return false;
         }
         return NeedleChecksum.matches(checksum, record.metadata().checksum());

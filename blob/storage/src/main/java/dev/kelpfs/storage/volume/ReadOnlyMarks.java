@@ -32,7 +32,8 @@ final class ReadOnlyMarks {
     /** See {@link Volume#markReadOnly}. */
     synchronized void set(boolean canDelete, boolean persist) throws IOException {
         ReadOnlyCause cause = canDelete ? ReadOnlyCause.MARKED_CAN_DELETE : ReadOnlyCause.MARKED;
-        health.change(state -> state.without(ReadOnlyCause.MARKED).without(ReadOnlyCause.MARKED_CAN_DELETE)
+        health.change(state -> state.without(ReadOnlyCause.MARKED)
+                .without(ReadOnlyCause.MARKED_CAN_DELETE)
                 .with(cause, "marked read-only"));
         if (persist) save(info.withReadOnly(true, canDelete, expireAt()));
     }
@@ -41,7 +42,8 @@ final class ReadOnlyMarks {
     synchronized ReadOnlyState remove() throws IOException {
         if (info.readOnly()) save(info.withReadOnly(false, false, expireAt()));
         health.deviceWorked();
-        return health.change(state -> state.without(ReadOnlyCause.MARKED).without(ReadOnlyCause.MARKED_CAN_DELETE)
+        return health.change(state -> state.without(ReadOnlyCause.MARKED)
+                .without(ReadOnlyCause.MARKED_CAN_DELETE)
                 .without(ReadOnlyCause.DEVICE_ERRORS));
     }
 
@@ -56,7 +58,9 @@ final class ReadOnlyMarks {
     }
 
     private long expireAt() {
-        return ttl.isNone() ? 0 : context.clock().instant().getEpochSecond() + ttl.duration().toSeconds();
+        return ttl.isNone()
+                ? 0
+                : context.clock().instant().getEpochSecond() + ttl.duration().toSeconds();
     }
 
     @GuardedBy("this")

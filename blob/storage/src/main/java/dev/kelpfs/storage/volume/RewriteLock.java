@@ -10,6 +10,7 @@ final class RewriteLock {
     /** Guarded by {@code this}, as is the next field. */
     @GuardedBy("this")
     private @Nullable VolumeRewrite rewrite;
+
     @GuardedBy("this")
     private boolean closed;
 

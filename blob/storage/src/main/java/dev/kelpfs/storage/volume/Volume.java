@@ -8,14 +8,11 @@ import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeDigest;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.storage.files.CodingInfo;
-import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.files.Superblock;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.index.IndexEntry;
-import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.index.VolumeCounters;
-import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.RawRecord;
 import dev.kelpfs.storage.needle.RecordVersion;
@@ -137,9 +134,17 @@ public final class Volume {
         FileGeneration generation = current;
         VolumeWriter now = writer;
         VolumeCounters counters = now.counters();
-        return new VolumeStats(now.log().datEnd(), now.log().idxEnd(), counters.puts(), counters.putBytes(),
-                counters.deletions(), counters.deletedBytes(), counters.maxKey(),
-                now.lastWriteEpochSeconds(), now.lastStoredEpochSeconds(), generation == null ? 0 : generation.revision);
+        return new VolumeStats(
+                now.log().datEnd(),
+                now.log().idxEnd(),
+                counters.puts(),
+                counters.putBytes(),
+                counters.deletions(),
+                counters.deletedBytes(),
+                counters.maxKey(),
+                now.lastWriteEpochSeconds(),
+                now.lastStoredEpochSeconds(),
+                generation == null ? 0 : generation.revision);
     }
 
     /** Returns a digest of the current content, for comparison with other replicas. Never blocks. */
@@ -170,7 +175,9 @@ public final class Volume {
         if (generation == null) return FindResult.Unmounted.INSTANCE;
         long entry = generation.index.find(keyBits);
         boolean readable = IndexEntry.isLive(entry)
-                || (includeDeleted && entry != IndexEntry.ABSENT && IndexEntry.bodyBytes(entry) != IndexEntry.DELETED_BODY_BYTES);
+                || (includeDeleted
+                        && entry != IndexEntry.ABSENT
+                        && IndexEntry.bodyBytes(entry) != IndexEntry.DELETED_BODY_BYTES);
         if (readable) return new FindResult.Hit(new FoundNeedle(health, generation, keyBits, entry));
         generation.release();
         return entry == IndexEntry.ABSENT ? FindResult.Missing.INSTANCE : FindResult.Deleted.INSTANCE;
@@ -202,7 +209,8 @@ public final class Volume {
     }
 
     /** Acquires the current files, which the caller must release. Returns null if the volume is unmounted. */
-    @Nullable FileGeneration acquire() {
+    @Nullable
+    FileGeneration acquire() {
         while (true) {
             FileGeneration generation = current;
             if (generation == null || generation.acquire()) return generation;
@@ -266,7 +274,8 @@ public final class Volume {
     private AppendResult appendLocked(DiskWork<AppendResult> work) throws IOException {
         if (current == null) return AppendResult.Unmounted.INSTANCE;
         ReadOnlyState state = health.state();
-        if (!state.isWritable()) return new AppendResult.ReadOnly(state.writeRejection().orElse(""));
+        if (!state.isWritable())
+            return new AppendResult.ReadOnly(state.writeRejection().orElse(""));
         AppendResult result = mutate(work);
         if (result instanceof AppendResult.DiskFull) context.diskFull().run();
         return result;
@@ -472,7 +481,8 @@ public final class Volume {
             throw new IllegalStateException("replacing the files of " + this + " requires the write lock");
         }
         counters.observeKey(writer.counters().maxKey());
-        writer = writer.continueWith(new AppendLog(next, datEnd, idxEnd, writer.log().lastEpochNanos()), counters);
+        writer = writer.continueWith(
+                new AppendLog(next, datEnd, idxEnd, writer.log().lastEpochNanos()), counters);
         groupSync = new GroupSync(next.dat, context.diskThreads(), context.ticker());
         current = next;
         before.release();
@@ -493,7 +503,8 @@ public final class Volume {
             return guarded(work);
         } catch (RuntimeException | Error unexpected) {
             if (writer.log().datEnd() != end) {
-                disableWrites(ReadOnlyCause.CHANGE_ABORTED,
+                disableWrites(
+                        ReadOnlyCause.CHANGE_ABORTED,
                         "a write was aborted by " + unexpected + "; restart the server to reload the volume");
             }
             throw unexpected;

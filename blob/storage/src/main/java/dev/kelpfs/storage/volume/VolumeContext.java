@@ -16,10 +16,22 @@ import java.util.random.RandomGenerator;
  * @param diskFull called on any thread when an append runs out of disk space; must not block
  */
 public record VolumeContext(
-        Disk disk, InstantSource clock, Ticker ticker, Executor diskThreads, Durability minDurability, RandomGenerator random, Runnable diskFull) {
+        Disk disk,
+        InstantSource clock,
+        Ticker ticker,
+        Executor diskThreads,
+        Durability minDurability,
+        RandomGenerator random,
+        Runnable diskFull) {
     /** Creates a context without a disk-full callback. */
-    public VolumeContext(Disk disk, InstantSource clock, Ticker ticker, Executor diskThreads, Durability minDurability, RandomGenerator random) {
-        this(disk, clock, ticker, diskThreads, minDurability, random, () -> { });
+    public VolumeContext(
+            Disk disk,
+            InstantSource clock,
+            Ticker ticker,
+            Executor diskThreads,
+            Durability minDurability,
+            RandomGenerator random) {
+        this(disk, clock, ticker, diskThreads, minDurability, random, () -> {});
     }
 
     /** Creates a context with a frozen ticker, so that syncs appear instantaneous and are never delayed. */

@@ -42,7 +42,8 @@ final class VolumeHealth implements DeviceWatch {
     }
 
     void setBeingReplaced(boolean replaced) {
-        change(now -> replaced ? now.with(ReadOnlyCause.BEING_REPLACED, "being replaced by a copy from another server")
+        change(now -> replaced
+                ? now.with(ReadOnlyCause.BEING_REPLACED, "being replaced by a copy from another server")
                 : now.without(ReadOnlyCause.BEING_REPLACED));
     }
 
@@ -70,7 +71,8 @@ final class VolumeHealth implements DeviceWatch {
     public void deviceFailed() {
         int errors = deviceErrors.incrementAndGet();
         if (errors >= DEVICE_ERROR_THRESHOLD) {
-            disableWrites(ReadOnlyCause.DEVICE_ERRORS, dat + ": " + errors + " consecutive device errors; check the disk");
+            disableWrites(
+                    ReadOnlyCause.DEVICE_ERRORS, dat + ": " + errors + " consecutive device errors; check the disk");
         }
     }
 

@@ -11,12 +11,12 @@ import dev.kelpfs.storage.files.CompactionLeftovers;
 import dev.kelpfs.storage.files.CorruptVolumeInfoException;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.files.RecordVersionChoice;
-import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.Superblock;
 import dev.kelpfs.storage.files.UnsupportedFormats;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.files.VolumeInfoFile;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeRemoval;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
@@ -101,7 +101,8 @@ public final class VolumeOpener {
      */
     public static Optional<String> describeFiles(Disk disk, VolumeFiles files) throws IOException {
         if (disk.exists(files.note())) return Optional.empty();
-        if (isUsed(disk, files.dat())) return Optional.of(files.dat() + " already exists; mount it or move it elsewhere");
+        if (isUsed(disk, files.dat()))
+            return Optional.of(files.dat() + " already exists; mount it or move it elsewhere");
         try {
             UnsupportedFormats.checkLeftovers(disk, files.located(disk));
             return Optional.empty();
@@ -184,8 +185,10 @@ public final class VolumeOpener {
     }
 
     private void removeUnfinishedCopy() throws IOException {
-        LOG.warn("{}: found an interrupted copy or deletion ({}); deleting the remaining files",
-                files.dat(), files.note());
+        LOG.warn(
+                "{}: found an interrupted copy or deletion ({}); deleting the remaining files",
+                files.dat(),
+                files.note());
         VolumeRemoval.removeAll(disk, files);
     }
 
@@ -213,7 +216,13 @@ public final class VolumeOpener {
         LoadedIndex loaded = loadIndex(dat, version, firstRecordAt, datBytes, writable);
         try {
             FileGeneration generation = new FileGeneration(
-                    dat, loaded.file(), files.dat(), loaded.index(), version, superblock.revision(), context.diskThreads());
+                    dat,
+                    loaded.file(),
+                    files.dat(),
+                    loaded.index(),
+                    version,
+                    superblock.revision(),
+                    context.diskThreads());
             return load(generation, datBytes, loaded, firstRecordAt, superblock.ttl(), placement, info, writable);
         } catch (IOException | RuntimeException | Error failed) {
             loaded.close();
@@ -222,17 +231,22 @@ public final class VolumeOpener {
     }
 
     /** Loads the index, rebuilding it first if it is corrupt. */
-    private LoadedIndex loadIndex(DiskFile dat, RecordVersion version, long firstRecordAt, long datBytes, boolean writable)
+    private LoadedIndex loadIndex(
+            DiskFile dat, RecordVersion version, long firstRecordAt, long datBytes, boolean writable)
             throws IOException {
         LoadedIndex loaded = LoadedIndex.load(context.disk(), context.random(), files, version, datBytes, writable);
         boolean empty;
         try {
             empty = loaded.replay().rows() == 0 && datBytes > firstRecordAt;
             IndexCheck check = loaded.replay().check(dat, files.dat(), loaded.file());
-            boolean broken = empty || loaded.replay().hasHoles() || loaded.replay().lacksFirstRecords(firstRecordAt)
+            boolean broken = empty
+                    || loaded.replay().hasHoles()
+                    || loaded.replay().lacksFirstRecords(firstRecordAt)
                     || check.isIndexCorrupt();
             if (!broken || !writable) {
-                check.conflict().ifPresent(problem -> markCorrupt(files.dat() + " and " + files.idx() + " are inconsistent: " + problem));
+                check.conflict()
+                        .ifPresent(problem ->
+                                markCorrupt(files.dat() + " and " + files.idx() + " are inconsistent: " + problem));
                 return loaded;
             }
         } catch (IOException | RuntimeException | Error failed) {
@@ -247,14 +261,16 @@ public final class VolumeOpener {
     private long firstRecordAt(long datBytes, Superblock superblock, RecordVersion version) {
         long firstRecord = superblock.firstRecordAt(version);
         if (firstRecord <= datBytes) return firstRecord;
-        markCorrupt(files.dat() + ": the superblock declares " + superblock.extraBytes() + " extra bytes, but the file is only " + datBytes + " bytes long");
+        markCorrupt(files.dat() + ": the superblock declares " + superblock.extraBytes()
+                + " extra bytes, but the file is only " + datBytes + " bytes long");
         return Superblock.BYTES;
     }
 
     private RecordVersion version(DiskFile dat, Superblock superblock, VolumeInfo info) throws IOException {
         RecordVersion bySuperblock = superblock.version();
         if (info.version() == 0 || info.version() == bySuperblock.number()) return bySuperblock;
-        markCorrupt("version mismatch: " + files.vif() + " has version " + info.version() + ", but the superblock of " + files.dat() + " has version " + bySuperblock.number() + "; fix the incorrect file");
+        markCorrupt("version mismatch: " + files.vif() + " has version " + info.version() + ", but the superblock of "
+                + files.dat() + " has version " + bySuperblock.number() + "; fix the incorrect file");
         Optional<RecordVersion> byInfo = RecordVersion.of(info.version());
         if (byInfo.isEmpty()) return bySuperblock;
         return new RecordVersionChoice(dat, files.dat()).between(byInfo.get(), bySuperblock, superblock);
@@ -270,11 +286,13 @@ public final class VolumeOpener {
         }
     }
 
-    private void prepareIndex(DiskFile dat, RecordVersion version, long firstRecordAt, boolean hasRecords, boolean writable)
+    private void prepareIndex(
+            DiskFile dat, RecordVersion version, long firstRecordAt, boolean hasRecords, boolean writable)
             throws IOException {
         if (hasIndex || disk.exists(files.idx())) return;
         if (!writable) {
-            throw new VolumeRejectedException(files.idx() + " is missing and " + files.dat() + " is not writable; make it writable so that the index can be rebuilt");
+            throw new VolumeRejectedException(files.idx() + " is missing and " + files.dat()
+                    + " is not writable; make it writable so that the index can be rebuilt");
         }
         if (hasRecords) {
             rebuildIndex(dat, version, firstRecordAt, "missing");
@@ -283,19 +301,29 @@ public final class VolumeOpener {
         }
     }
 
-    private void rebuildIndex(DiskFile dat, RecordVersion version, long firstRecordAt, String reason) throws IOException {
+    private void rebuildIndex(DiskFile dat, RecordVersion version, long firstRecordAt, String reason)
+            throws IOException {
         LOG.warn("{} is {}; rebuilding it from the data file", files.idx(), reason);
         try {
             Optional<String> corruption = IndexRebuild.run(disk, files, dat, version, firstRecordAt);
             corruption.ifPresent(problem -> markCorrupt(files.dat() + ": " + problem));
         } catch (DiskFullException full) {
-            throw new VolumeRejectedException(files.idx() + " is " + reason + " and there is not enough disk space to rebuild it;" + " free up space, then restart the server or mount the volume");
+            throw new VolumeRejectedException(
+                    files.idx() + " is " + reason + " and there is not enough disk space to rebuild it;"
+                            + " free up space, then restart the server or mount the volume");
         }
     }
 
     private Volume load(
-            FileGeneration generation, long datBytes, LoadedIndex loaded, long firstRecordAt, Ttl ttl, ReplicaPlacement placement,
-            VolumeInfo info, boolean writable) throws IOException {
+            FileGeneration generation,
+            long datBytes,
+            LoadedIndex loaded,
+            long firstRecordAt,
+            Ttl ttl,
+            ReplicaPlacement placement,
+            VolumeInfo info,
+            boolean writable)
+            throws IOException {
         IndexReplay replay = loaded.replay();
         long lastEpochNanos = check(generation, replay);
         long end = roundUp(datBytes);
@@ -320,7 +348,13 @@ public final class VolumeOpener {
         long latest = AppendTimes.latest(generation, lastEpochNanos, modified);
         AppendLog log = new AppendLog(generation, end, replay.rows() * IndexRow.BYTES, latest);
         DataHashes dataHashes = new DataHashes(loaded.counters().live() == 0 ? end : 0);
-        VolumeWriter writer = new VolumeWriter(ttl, context.clock(), loaded.counters(), dataHashes, log, modified,
+        VolumeWriter writer = new VolumeWriter(
+                ttl,
+                context.clock(),
+                loaded.counters(),
+                dataHashes,
+                log,
+                modified,
                 ttl.isNone() ? modified : lastStored(generation, replay, modified));
         return new Volume(context, files, generation, ttl, placement, info, writer, readOnly);
     }
@@ -344,14 +378,16 @@ public final class VolumeOpener {
         }
     }
 
-    private long repairTail(FileGeneration generation, long datBytes, IndexReplay replay, long from,
-            long lastEpochNanos) throws IOException {
+    private long repairTail(
+            FileGeneration generation, long datBytes, IndexReplay replay, long from, long lastEpochNanos)
+            throws IOException {
         try {
             return new TailRepair(disk, files, generation.dat, generation.idx, generation.version, replay)
                     .run(from, datBytes, lastEpochNanos);
         } catch (IOException failed) {
             // Serve the readable part anyway, because torn tails are common on a full disk.
-            markCorrupt(files.dat() + ": failed to repair the torn tail after offset " + from + " (" + failed.getMessage() + "); free up space or check the disk, then restart the server");
+            markCorrupt(files.dat() + ": failed to repair the torn tail after offset " + from + " ("
+                    + failed.getMessage() + "); free up space or check the disk, then restart the server");
             return roundUp(generation.dat.size());
         }
     }
@@ -359,16 +395,19 @@ public final class VolumeOpener {
     /** Verifies the record that ends last and returns its timestamp. */
     private long check(FileGeneration generation, IndexReplay replay) throws IOException {
         if (replay.reachesBeyond()) {
-            markCorrupt(files.dat() + " at " + IndexEntry.offset(replay.beyondEntry()) + ": the record for key " + Long.toHexString(replay.beyondKey()) + " extends past the end of the file");
+            markCorrupt(files.dat() + " at " + IndexEntry.offset(replay.beyondEntry()) + ": the record for key "
+                    + Long.toHexString(replay.beyondKey()) + " extends past the end of the file");
         }
         if (!replay.hasRecords()) return 0;
         long offset = replay.lastOffset();
         int bodyBytes = Math.max(0, IndexEntry.bodyBytes(replay.lastEntry()));
         try {
-            return RecordReader.verify(generation.dat, files.dat(), generation.version, offset, replay.lastKey(), bodyBytes)
+            return RecordReader.verify(
+                            generation.dat, files.dat(), generation.version, offset, replay.lastKey(), bodyBytes)
                     .appendEpochNanos();
         } catch (CorruptRecordException corruption) {
-            markCorrupt("the last indexed record (key " + Long.toHexString(replay.lastKey()) + ") is corrupt: " + corruption.getMessage());
+            markCorrupt("the last indexed record (key " + Long.toHexString(replay.lastKey()) + ") is corrupt: "
+                    + corruption.getMessage());
             return 0;
         }
     }

@@ -65,8 +65,13 @@ public final class VolumeRecords {
      *     length
      */
     public Optional<AppendResult> restore(NeedleKey key, RawRecord record) throws IOException {
-        return storeIf(entry -> IndexEntry.isLive(entry) && IndexEntry.bodyBytes(entry) == record.bodyBytes() && isCorrupt(key, entry),
-                key, record, Durability.POWER_LOSS);
+        return storeIf(
+                entry -> IndexEntry.isLive(entry)
+                        && IndexEntry.bodyBytes(entry) == record.bodyBytes()
+                        && isCorrupt(key, entry),
+                key,
+                record,
+                Durability.POWER_LOSS);
     }
 
     /**
@@ -85,10 +90,14 @@ public final class VolumeRecords {
      */
     public Optional<DeleteResult> delete(NeedleKey key, IndexState expected) throws IOException {
         boolean[] hasChanged = new boolean[1];
-        DeleteResult result = volume.delete(() -> {
-            hasChanged[0] = !isCurrent(expected, find(key));
-            return hasChanged[0] ? DeleteResult.NotFound.INSTANCE : volume.writer().delete(key, Optional.empty(), true);
-        }, Durability.PROCESS_DEATH);
+        DeleteResult result = volume.delete(
+                () -> {
+                    hasChanged[0] = !isCurrent(expected, find(key));
+                    return hasChanged[0]
+                            ? DeleteResult.NotFound.INSTANCE
+                            : volume.writer().delete(key, Optional.empty(), true);
+                },
+                Durability.PROCESS_DEATH);
         return hasChanged[0] ? Optional.empty() : Optional.of(result);
     }
 
@@ -106,12 +115,17 @@ public final class VolumeRecords {
         boolean holds(long entry) throws IOException;
     }
 
-    private Optional<AppendResult> storeIf(Condition condition, NeedleKey key, RawRecord record, Durability durability) throws IOException {
+    private Optional<AppendResult> storeIf(Condition condition, NeedleKey key, RawRecord record, Durability durability)
+            throws IOException {
         boolean[] isRejected = new boolean[1];
-        AppendResult result = volume.append(() -> {
-            isRejected[0] = !condition.holds(find(key));
-            return isRejected[0] ? new AppendResult.Unchanged(0, 0) : volume.writer().append(key, record);
-        }, durability);
+        AppendResult result = volume.append(
+                () -> {
+                    isRejected[0] = !condition.holds(find(key));
+                    return isRejected[0]
+                            ? new AppendResult.Unchanged(0, 0)
+                            : volume.writer().append(key, record);
+                },
+                durability);
         return isRejected[0] ? Optional.empty() : Optional.of(result);
     }
 
@@ -128,8 +142,15 @@ public final class VolumeRecords {
     private boolean isCorrupt(NeedleKey key, long entry) throws IOException {
         FileGeneration generation = volume.log().generation;
         try {
-            return !RecordReader.raw(generation.dat, generation.datPath, generation.version, IndexEntry.offset(entry),
-                    IndexEntry.bodyBytes(entry)).metadata().key().equals(key);
+            return !RecordReader.raw(
+                            generation.dat,
+                            generation.datPath,
+                            generation.version,
+                            IndexEntry.offset(entry),
+                            IndexEntry.bodyBytes(entry))
+                    .metadata()
+                    .key()
+                    .equals(key);
         } catch (CorruptRecordException corrupt) {
             return true;
         }

@@ -78,7 +78,8 @@ public final class VolumeRewrite implements AutoCloseable {
 
     /** Returns the superblock for the new data file: the old one with the revision incremented. */
     public ByteBuffer newSuperblock() {
-        return Superblock.vacuumed(source.version, volume.placement(), volume.ttl(), source.revision).encode();
+        return Superblock.vacuumed(source.version, volume.placement(), volume.ttl(), source.revision)
+                .encode();
     }
 
     /**
@@ -87,10 +88,17 @@ public final class VolumeRewrite implements AutoCloseable {
      * @param ends the end offsets of the current files when the copy began
      * @param readListener notified of all bytes read
      */
-    public DroppedRecordCheck checkDroppedRecords(Ends ends, DroppedRecordCheck.ReadListener readListener) throws IOException {
+    public DroppedRecordCheck checkDroppedRecords(Ends ends, DroppedRecordCheck.ReadListener readListener)
+            throws IOException {
         long firstRecord = Superblock.read(source.dat, source.datPath).firstRecordAt(source.version);
-        return new DroppedRecordCheck(source.dat, source.version, source.index, files(),
-                firstRecord <= ends.datEnd() ? firstRecord : Superblock.BYTES, ends.datEnd(), readListener);
+        return new DroppedRecordCheck(
+                source.dat,
+                source.version,
+                source.index,
+                files(),
+                firstRecord <= ends.datEnd() ? firstRecord : Superblock.BYTES,
+                ends.datEnd(),
+                readListener);
     }
 
     /** Creates an empty index for the new files. */
@@ -126,8 +134,8 @@ public final class VolumeRewrite implements AutoCloseable {
      */
     public void replace(DiskFile dat, DiskFile idx, RewrittenIndex index, Ends ends) {
         int revision = source.revision + 1 & 0xffff;
-        FileGeneration next =
-                new FileGeneration(dat, idx, source.datPath, index.index(), source.version, revision, context.diskThreads());
+        FileGeneration next = new FileGeneration(
+                dat, idx, source.datPath, index.index(), source.version, revision, context.diskThreads());
         volume.replace(next, index.counters(), ends.datEnd(), ends.idxEnd());
     }
 

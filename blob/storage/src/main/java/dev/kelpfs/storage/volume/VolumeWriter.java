@@ -34,8 +34,13 @@ final class VolumeWriter {
     private volatile long lastStoredEpochSeconds;
 
     VolumeWriter(
-            Ttl volumeTtl, InstantSource clock, VolumeCounters counters, DataHashes dataHashes, AppendLog log,
-            long modifiedEpochSeconds, long storedEpochSeconds) {
+            Ttl volumeTtl,
+            InstantSource clock,
+            VolumeCounters counters,
+            DataHashes dataHashes,
+            AppendLog log,
+            long modifiedEpochSeconds,
+            long storedEpochSeconds) {
         this.volumeTtl = volumeTtl;
         this.clock = clock;
         this.counters = counters;
@@ -49,10 +54,12 @@ final class VolumeWriter {
     /** Returns a writer that takes over from this one on new files that hold the same needles. */
     VolumeWriter continueWith(AppendLog nextLog, VolumeCounters nextCounters) {
         // The contents can differ, because a vacuum also drops files whose TTL has expired.
-        boolean same = dataHashes.end() == log.datEnd() && nextCounters.live() == counters.live()
+        boolean same = dataHashes.end() == log.datEnd()
+                && nextCounters.live() == counters.live()
                 && nextCounters.hash() == counters.hash();
         DataHashes nextHashes = same ? dataHashes.movedTo(nextLog.datEnd()) : new DataHashes(0);
-        return new VolumeWriter(volumeTtl, clock, nextCounters, nextHashes, nextLog, lastWriteEpochSeconds, lastStoredEpochSeconds);
+        return new VolumeWriter(
+                volumeTtl, clock, nextCounters, nextHashes, nextLog, lastWriteEpochSeconds, lastStoredEpochSeconds);
     }
 
     AppendLog log() {
@@ -100,14 +107,18 @@ final class VolumeWriter {
                     case WOULD_BLOCK -> {
                         return AppendResult.Busy.INSTANCE;
                     }
-                    case NO -> { }
+                    case NO -> {}
                 }
             }
             if (draft.isCookieAdopted() && cookie.bits() == 0) cookie = prior.cookie();
             if (!cookie.equals(prior.cookie())) return new AppendResult.WrongCookie();
         }
         long nanos = now();
-        AppendResult rejection = store(keyBits, draft.bodyBytes(generation.version), log.encoder.encode(draft, cookie, nanos), nanos,
+        AppendResult rejection = store(
+                keyBits,
+                draft.bodyBytes(generation.version),
+                log.encoder.encode(draft, cookie, nanos),
+                nanos,
                 draft.checksum());
         return rejection != null ? rejection : new AppendResult.Stored(draft.dataBytes(), draft.checksum(), nanos);
     }
@@ -124,7 +135,8 @@ final class VolumeWriter {
         boolean intact = replaces && isIntact(key.bits(), before);
         if (intact && prior.matches(record)) return new AppendResult.Unchanged(dataBytes, checksum);
         long nanos = now();
-        AppendResult rejection = store(key.bits(), record.bodyBytes(), log.encoder.encode(record, key.bits(), nanos), nanos, checksum);
+        AppendResult rejection =
+                store(key.bits(), record.bodyBytes(), log.encoder.encode(record, key.bits(), nanos), nanos, checksum);
         if (rejection != null) return rejection;
         // The checksum that was included in the hashes is no longer readable.
         if (replaces && !intact) dataHashes = new DataHashes(0);
@@ -136,7 +148,13 @@ final class VolumeWriter {
         try {
             int bodyBytes = IndexEntry.bodyBytes(entry);
             if (bodyBytes > 0) {
-                RecordReader.verify(generation.dat, generation.datPath, generation.version, IndexEntry.offset(entry), keyBits, bodyBytes);
+                RecordReader.verify(
+                        generation.dat,
+                        generation.datPath,
+                        generation.version,
+                        IndexEntry.offset(entry),
+                        keyBits,
+                        bodyBytes);
             }
             return prior.load(generation, keyBits, entry, true);
         } catch (CorruptRecordException corrupt) {
@@ -145,12 +163,14 @@ final class VolumeWriter {
     }
 
     /** Stores a record. Returns null on success, otherwise the failure result. */
-    private @Nullable AppendResult store(long keyBits, int bodyBytes, ByteBuffer[] record, long nanos, int checksum) throws IOException {
+    private @Nullable AppendResult store(long keyBits, int bodyBytes, ByteBuffer[] record, long nanos, int checksum)
+            throws IOException {
         FileGeneration generation = log.generation;
         long offset = log.datEnd();
         // This applies to empty records too, whose row would otherwise point to another record.
         if (offset >= IndexEntry.OFFSET_LIMIT_BYTES) {
-            return new AppendResult.VolumeFull("the volume has reached " + offset + " bytes, the maximum that its index can address");
+            return new AppendResult.VolumeFull(
+                    "the volume has reached " + offset + " bytes, the maximum that its index can address");
         }
         long entry = IndexEntry.of(offset, bodyBytes);
         try {
@@ -176,7 +196,8 @@ final class VolumeWriter {
         // As in SeaweedFS, a needle without data is deleted without reading its record.
         if (bodyBytes > 0) {
             if (!prior.load(generation, keyBits, before, mayBlock)) return DeleteResult.Busy.INSTANCE;
-            if (requiredCookie.isPresent() && !requiredCookie.get().equals(prior.cookie())) return new DeleteResult.WrongCookie();
+            if (requiredCookie.isPresent() && !requiredCookie.get().equals(prior.cookie()))
+                return new DeleteResult.WrongCookie();
         }
         long nanos = now();
         ByteBuffer marker = log.encoder.encodeMarker(

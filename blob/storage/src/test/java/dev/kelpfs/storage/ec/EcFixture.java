@@ -76,14 +76,16 @@ final class EcFixture {
     }
 
     static void put(Volume volume, long key, byte[] data) throws IOException {
-        NeedleDraft draft = NeedleDraft.of(new NeedleKey(key), new Cookie(7)).data(ByteBuffer.wrap(data)).build();
+        NeedleDraft draft = NeedleDraft.of(new NeedleKey(key), new Cookie(7))
+                .data(ByteBuffer.wrap(data))
+                .build();
         volume.append(draft, Durability.PROCESS_DEATH);
     }
 
     byte[] bytes(Path path) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ)) {
             ByteBuffer all = ByteBuffer.allocate((int) file.size());
-            while (all.hasRemaining() && file.read(all, all.position()) > 0) { }
+            while (all.hasRemaining() && file.read(all, all.position()) > 0) {}
             return all.array();
         }
     }

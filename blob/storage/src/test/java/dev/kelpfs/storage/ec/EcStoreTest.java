@@ -70,7 +70,8 @@ class EcStoreTest {
     private static Optional<byte[]> read(EcVolume volume, long key) throws IOException {
         long entry = volume.find(key);
         if (!IndexEntry.isLive(entry)) return Optional.empty();
-        try (FoundNeedle needle = new FoundNeedle(DeviceWatch.NONE, new StripedRecords(volume, local(volume)), key, entry)) {
+        try (FoundNeedle needle =
+                new FoundNeedle(DeviceWatch.NONE, new StripedRecords(volume, local(volume)), key, entry)) {
             NeedleRecord record = needle.readRecord();
             byte[] data = new byte[record.dataBytes()];
             record.data().get(data);
@@ -89,14 +90,19 @@ class EcStoreTest {
      * overhead.
      */
     @ParameterizedTest
-    @ValueSource(ints = {1, 456, 460, 468, 5060, 5068, 5076, 5084, 5200, 40_900, 40_908, 40_916, 40_924, 46_000, 81_868, 81_876, 90_000})
+    @ValueSource(
+            ints = {
+                1, 456, 460, 468, 5060, 5068, 5076, 5084, 5200, 40_900, 40_908, 40_916, 40_924, 46_000, 81_868, 81_876,
+                90_000
+            })
     void readsFilesOfAnySizeFromShards(int size) throws Exception {
         Encoded encoded = encoded(size, 100, 3000);
         assertThat(volumes.disk.exists(DATA.resolve("7.dat"))).isFalse();
         assertAllReadable(encoded.volume, encoded.files);
         assertThat(read(encoded.volume, 17)).isEmpty();
 
-        assertThat(encoded.store.decode(encoded.volume, local(encoded.volume), () -> false)).isEqualTo(3);
+        assertThat(encoded.store.decode(encoded.volume, local(encoded.volume), () -> false))
+                .isEqualTo(3);
         assertAllReadable(volumes.open("7"), encoded.files);
     }
 
@@ -130,7 +136,9 @@ class EcStoreTest {
             for (int number : ShardBits.numbers(lost)) volumes.disk.delete(shard(number));
             assertThat(encoded.store.rebuild(SEVEN, false, () -> false)).isEqualTo(lost);
             for (int number : ShardBits.numbers(lost)) {
-                assertThat(volumes.bytes(shard(number))).as("shard %d, lost mask %x", number, lost).isEqualTo(before.get(number));
+                assertThat(volumes.bytes(shard(number)))
+                        .as("shard %d, lost mask %x", number, lost)
+                        .isEqualTo(before.get(number));
             }
         }
     }
@@ -166,7 +174,8 @@ class EcStoreTest {
         }
 
         for (int number = 0; number < 5; number++) volumes.disk.delete(shard(number));
-        assertThatThrownBy(() -> encoded.store.rebuild(SEVEN, false, () -> false)).hasMessageContaining("only 9 intact shards, but a rebuild needs 10");
+        assertThatThrownBy(() -> encoded.store.rebuild(SEVEN, false, () -> false))
+                .hasMessageContaining("only 9 intact shards, but a rebuild needs 10");
         assertThat(volumes.disk.list(DATA)).noneMatch(name -> name.endsWith(".tmp"));
     }
 
@@ -208,7 +217,8 @@ class EcStoreTest {
     void doesNotDecodeVolumeWithoutLiveFiles() throws Exception {
         Encoded encoded = encoded(100);
         encoded.volume.delete(-1);
-        assertThat(encoded.store.decode(encoded.volume, local(encoded.volume), () -> false)).isZero();
+        assertThat(encoded.store.decode(encoded.volume, local(encoded.volume), () -> false))
+                .isZero();
         assertThat(volumes.disk.exists(DATA.resolve("7.dat"))).isFalse();
     }
 
@@ -227,7 +237,9 @@ class EcStoreTest {
 
         again.remove(SEVEN, 0x1555);
         assertThat(again.volume(SEVEN.id()).orElseThrow().shardBits()).isEqualTo(0x2aaa);
-        assertThat(volumes.disk.exists(DATA.resolve("7.ecx"))).as("the shards on the other disk still need the index").isTrue();
+        assertThat(volumes.disk.exists(DATA.resolve("7.ecx")))
+                .as("the shards on the other disk still need the index")
+                .isTrue();
         again.remove(SEVEN, -1);
         assertThat(again.volume(SEVEN.id())).isEmpty();
         assertThat(volumes.disk.list(DATA)).isEmpty();
@@ -285,9 +297,11 @@ class EcStoreTest {
         Volume plain = volumes.create("7");
         EcFixture.put(plain, 1, new byte[10]);
         EcStore store = volumes.store();
-        assertThatThrownBy(() -> store.encode(plain, ShardRatio.DEFAULT, () -> false)).hasMessageContaining("mark it read-only first");
+        assertThatThrownBy(() -> store.encode(plain, ShardRatio.DEFAULT, () -> false))
+                .hasMessageContaining("mark it read-only first");
         plain.markReadOnly(false, false);
-        assertThatThrownBy(() -> store.encode(plain, ShardRatio.DEFAULT, () -> true)).hasMessageContaining("cancelled");
+        assertThatThrownBy(() -> store.encode(plain, ShardRatio.DEFAULT, () -> true))
+                .hasMessageContaining("cancelled");
         assertThat(volumes.disk.list(DATA)).containsExactly("7.dat", "7.idx", "7.vif");
     }
 }

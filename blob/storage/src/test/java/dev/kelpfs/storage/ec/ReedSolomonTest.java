@@ -33,7 +33,8 @@ class ReedSolomonTest {
     /** Combines three byte positions of the published test vectors. */
     @Test
     void parityMatchesTestVectors() {
-        byte[][] data = bytes("0001ff", "010100", "020100", "030100", "040100", "050100", "060100", "070100", "080100", "090100");
+        byte[][] data = bytes(
+                "0001ff", "010100", "020100", "030100", "040100", "050100", "060100", "070100", "080100", "090100");
         assertThat(encode(ShardRatio.DEFAULT, data)).isDeepEqualTo(bytes("0a019d", "0b0111", "0c01d3", "0d0120"));
         assertThat(encode(new ShardRatio(5, 5), bytes("0001", "0405", "0203", "0607", "0809")))
                 .isDeepEqualTo(bytes("0c0d", "0a0b", "0e0f", "5a5b", "5e5f"));
@@ -45,7 +46,8 @@ class ReedSolomonTest {
             {0x81, 0x96, 0xaf, 0xb8, 0xd2, 0xc4, 0xfe, 0xe8, 0x03, 0x02},
             {0x96, 0x81, 0xb8, 0xaf, 0xc4, 0xd2, 0xe8, 0xfe, 0x02, 0x03},
             {0xbf, 0xd6, 0x62, 0x0a, 0x06, 0x6f, 0xdf, 0xb7, 0x05, 0x04},
-            {0xd6, 0xbf, 0x0a, 0x62, 0x6f, 0x06, 0xb7, 0xdf, 0x04, 0x05}};
+            {0xd6, 0xbf, 0x0a, 0x62, 0x6f, 0x06, 0xb7, 0xdf, 0x04, 0x05}
+        };
         SplittableRandom random = new SplittableRandom(11);
         // Lengths around the points where the fast loop falls back to the slow one.
         for (int length : new int[] {1, 7, 8, 31, 32, 33, 2047, 2048, 2049, 5000}) {
@@ -55,8 +57,11 @@ class ReedSolomonTest {
             for (int row = 0; row < factors.length; row++) {
                 for (int i = 0; i < length; i++) {
                     int sum = 0;
-                    for (int column = 0; column < data.length; column++) sum ^= multiply(factors[row][column], data[column][i] & 0xff);
-                    assertThat(parity[row][i] & 0xff).as("length %d, row %d, position %d", length, row, i).isEqualTo(sum);
+                    for (int column = 0; column < data.length; column++)
+                        sum ^= multiply(factors[row][column], data[column][i] & 0xff);
+                    assertThat(parity[row][i] & 0xff)
+                            .as("length %d, row %d, position %d", length, row, i)
+                            .isEqualTo(sum);
                 }
             }
         }
@@ -87,6 +92,8 @@ class ReedSolomonTest {
     }
 
     private static byte[][] select(byte[][] all, int bits) {
-        return Arrays.stream(ShardBits.numbers(bits)).mapToObj(number -> all[number]).toArray(byte[][]::new);
+        return Arrays.stream(ShardBits.numbers(bits))
+                .mapToObj(number -> all[number])
+                .toArray(byte[][]::new);
     }
 }

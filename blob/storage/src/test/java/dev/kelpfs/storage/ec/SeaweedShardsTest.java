@@ -41,12 +41,17 @@ class SeaweedShardsTest {
 
     @Test
     void shardsAndIndexMatchSeaweed() throws Exception {
-        List<String> sums = new String(resource("coded/shards.sha256"), StandardCharsets.US_ASCII).lines().toList();
+        List<String> sums = new String(resource("coded/shards.sha256"), StandardCharsets.US_ASCII)
+                .lines()
+                .toList();
         assertThat(sums).hasSize(14);
         for (String line : sums) {
             String[] parts = line.split(" +");
             byte[] shard = volumes.bytes(DATA.resolve(parts[1]));
-            assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(shard))).as(parts[1]).isEqualTo(parts[0]);
+            assertThat(HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-256").digest(shard)))
+                    .as(parts[1])
+                    .isEqualTo(parts[0]);
         }
         assertThat(volumes.bytes(DATA.resolve(BASE + ".ecx"))).isEqualTo(resource("coded/" + BASE + ".ecx"));
     }
@@ -55,8 +60,11 @@ class SeaweedShardsTest {
     void checksumsMatchSeaweedExceptForRunId() throws Exception {
         byte[] file = resource("coded/" + BASE + ".ecsum");
         ShardChecksums theirs = ShardChecksums.decode(ByteBuffer.wrap(file), Path.of("theirs"));
-        ShardChecksums ours = ShardChecksums.read(volumes.disk, DATA.resolve(BASE + ".ecsum"), ShardRatio.DEFAULT).orElseThrow();
-        assertThat(new ShardChecksums(ours.ratio(), ours.blockBytes(), ours.shardBytes(), ours.shards(), theirs.run()).encode().array())
+        ShardChecksums ours = ShardChecksums.read(volumes.disk, DATA.resolve(BASE + ".ecsum"), ShardRatio.DEFAULT)
+                .orElseThrow();
+        assertThat(new ShardChecksums(ours.ratio(), ours.blockBytes(), ours.shardBytes(), ours.shards(), theirs.run())
+                        .encode()
+                        .array())
                 .isEqualTo(file);
         assertThat(ours.run().size()).isEqualTo(16);
     }

@@ -31,12 +31,15 @@ class ExpectedKeysTest {
     @Test
     void estimatesOneKeyPerRowForAscendingKeys() throws IOException {
         // Concurrent writers append keys slightly out of order.
-        assertThat(estimate(i -> 7L * i + 100 + random.nextInt(100), _ -> LIVE)).isBetween(ROWS * 98L / 100, (long) ROWS);
+        assertThat(estimate(i -> 7L * i + 100 + random.nextInt(100), _ -> LIVE))
+                .isBetween(ROWS * 98L / 100, (long) ROWS);
     }
 
     @Test
     void ignoresOverwritesAndDeletes() throws IOException {
-        assertThat(estimate(i -> i % 10 == 0 ? random.nextInt(1, i + 2) : i + 1, i -> i % 10 == 5 ? IndexEntry.deleted(LIVE) : LIVE))
+        assertThat(estimate(
+                        i -> i % 10 == 0 ? random.nextInt(1, i + 2) : i + 1,
+                        i -> i % 10 == 5 ? IndexEntry.deleted(LIVE) : LIVE))
                 .isBetween(ROWS * 78L / 100, ROWS * 82L / 100);
     }
 

@@ -48,13 +48,19 @@ class NeedleIndexTest {
         SplittableRandom random = new SplittableRandom(expected);
         Map<Long, List<Long>> previousEntries = new HashMap<>();
         Map<Long, List<Long>> batched = new HashMap<>();
-        try (NeedleIndex one = new NeedleIndex(11); NeedleIndex other = new NeedleIndex(12, 5_000)) {
-            RowBatch batch = new RowBatch(other, expected, twoThreads,
-                    (key, _, before) -> batched.computeIfAbsent(key, _ -> new ArrayList<>()).add(before));
+        try (NeedleIndex one = new NeedleIndex(11);
+                NeedleIndex other = new NeedleIndex(12, 5_000)) {
+            RowBatch batch = new RowBatch(
+                    other,
+                    expected,
+                    twoThreads,
+                    (key, _, before) ->
+                            batched.computeIfAbsent(key, _ -> new ArrayList<>()).add(before));
             for (int i = 1; i <= 30_000; i++) {
                 long key = random.nextInt(8_000);
                 boolean deletion = random.nextInt(4) == 0;
-                long entry = IndexEntry.of(deletion && random.nextBoolean() ? 0 : 8L * i, deletion ? -1 : random.nextInt(3));
+                long entry =
+                        IndexEntry.of(deletion && random.nextBoolean() ? 0 : 8L * i, deletion ? -1 : random.nextInt(3));
                 previousEntries.computeIfAbsent(key, _ -> new ArrayList<>()).add(one.apply(key, entry));
                 batch.add(key, entry);
             }
@@ -138,7 +144,8 @@ class NeedleIndexTest {
                         if (known == 0) continue;
                         long key = random.nextLong(known) + 1;
                         long entry = index.find(key);
-                        if (IndexEntry.offset(entry) != 8 * key || IndexEntry.bodyBytes(entry) != (int) key) wrong.set(true);
+                        if (IndexEntry.offset(entry) != 8 * key || IndexEntry.bodyBytes(entry) != (int) key)
+                            wrong.set(true);
                         if (index.find(-key) != IndexEntry.ABSENT) wrong.set(true);
                     }
                 });

@@ -43,7 +43,8 @@ class OutOfMemoryTest {
         FailingAllocator memory = new FailingAllocator();
         Map<Long, Long> model = new HashMap<>();
         int failed = 0;
-        assertThatExceptionOfType(SimulatedOutOfMemoryError.class).isThrownBy(() -> new NeedleIndex(1, 0, new SlotStore(memory)));
+        assertThatExceptionOfType(SimulatedOutOfMemoryError.class)
+                .isThrownBy(() -> new NeedleIndex(1, 0, new SlotStore(memory)));
         try (NeedleIndex index = new NeedleIndex(random.nextLong(), 0, new SlotStore(memory))) {
             for (int i = 1; i <= 60_000; i++) {
                 long key = random.nextInt(3) == 0 ? random.nextLong() : i;
@@ -71,7 +72,8 @@ class OutOfMemoryTest {
     private static void assertMatches(Map<Long, Long> model, NeedleIndex index) {
         assertThat(index.count()).isEqualTo(model.size());
         for (var each : model.entrySet()) {
-            if (index.find(each.getKey()) != each.getValue()) throw new AssertionError("key " + each.getKey() + " is missing");
+            if (index.find(each.getKey()) != each.getValue())
+                throw new AssertionError("key " + each.getKey() + " is missing");
         }
         Map<Long, Long> visited = new HashMap<>();
         index.forEach(visited::put);
@@ -81,7 +83,8 @@ class OutOfMemoryTest {
     @Test
     void constructorFailsOnFirstFailedAllocation() {
         FailingAllocator memory = new FailingAllocator();
-        assertThatExceptionOfType(SimulatedOutOfMemoryError.class).isThrownBy(() -> new NeedleIndex(1, 100_000, new SlotStore(memory)));
+        assertThatExceptionOfType(SimulatedOutOfMemoryError.class)
+                .isThrownBy(() -> new NeedleIndex(1, 100_000, new SlotStore(memory)));
         assertThat(memory.rejections).isEqualTo(1);
     }
 }

@@ -43,7 +43,11 @@ class RowsByOffsetTest {
             }
             List<Row> found = new ArrayList<>();
             try (DiskFile idx = disk.open(IDX, Open.READ)) {
-                RowsByOffset.walk(idx, rows, random.nextInt(1, 40), (number, key, entry) -> found.add(new Row(number, key, entry)));
+                RowsByOffset.walk(
+                        idx,
+                        rows,
+                        random.nextInt(1, 40),
+                        (number, key, entry) -> found.add(new Row(number, key, entry)));
             }
             assertThat(found).isEqualTo(model);
         }

@@ -48,7 +48,11 @@ class GoldenRecordTest {
     @Test
     void encodesNameAndType() {
         NeedleDraft draft = NeedleDraft.of(new NeedleKey(1), new Cookie(0x637037d6))
-                .data(bytes("hello world")).name("a.txt").mime("text/plain").lastModified(1_700_000_000).build();
+                .data(bytes("hello world"))
+                .name("a.txt")
+                .mime("text/plain")
+                .lastModified(1_700_000_000)
+                .build();
         assertThat(encode(RecordVersion.V3, draft, 1_700_000_000_123_456_789L)).isEqualTo(hex(NAMED));
         assertThat(draft.checksum()).isEqualTo(0xc99465aa);
     }
@@ -71,7 +75,8 @@ class GoldenRecordTest {
     void acceptsLegacyChecksumAndReportsPlainOne() throws Exception {
         assertThat(NeedleChecksum.legacy(0xc99465aa)).isEqualTo(0x6dd87e00);
         String legacy = NAMED.replace("c9 94 65 aa", "6d d8 7e 00");
-        assertThat(decode(legacy, RecordVersion.V3, 1, 0x26).metadata().checksum()).isEqualTo(0xc99465aa);
+        assertThat(decode(legacy, RecordVersion.V3, 1, 0x26).metadata().checksum())
+                .isEqualTo(0xc99465aa);
     }
 
     @Test
@@ -87,17 +92,23 @@ class GoldenRecordTest {
     @Test
     void encodesAndDecodesFullPadding() throws Exception {
         NeedleDraft draft = NeedleDraft.of(new NeedleKey(0x1122334455667788L), new Cookie(0xcafebabe))
-                .data(bytes("seaweed")).build();
+                .data(bytes("seaweed"))
+                .build();
         assertThat(encode(RecordVersion.V3, draft, 1)).isEqualTo(hex(FULL_PADDING));
         assertThat(RecordVersion.V3.recordBytes(12)).isEqualTo(48);
-        assertThat(text(decode(FULL_PADDING, RecordVersion.V3, 0x1122334455667788L, 12).data())).isEqualTo("seaweed");
+        assertThat(text(decode(FULL_PADDING, RecordVersion.V3, 0x1122334455667788L, 12)
+                        .data()))
+                .isEqualTo("seaweed");
     }
 
     @Test
     void encodesAndDecodesTtlAndPairs() throws Exception {
         NeedleDraft draft = NeedleDraft.of(new NeedleKey(0xabcd), new Cookie(0x01020304))
-                .data(bytes("x")).lastModified(1_700_000_000).ttl(Ttl.parse("3m"))
-                .pairs("{\"Color\":\"red\"}".getBytes(StandardCharsets.UTF_8)).build();
+                .data(bytes("x"))
+                .lastModified(1_700_000_000)
+                .ttl(Ttl.parse("3m"))
+                .pairs("{\"Color\":\"red\"}".getBytes(StandardCharsets.UTF_8))
+                .build();
         assertThat(encode(RecordVersion.V3, draft, 1_700_000_000_000_000_000L)).isEqualTo(hex(PAIRS));
         NeedleMetadata metadata = decode(PAIRS, RecordVersion.V3, 0xabcd, 0x1e).metadata();
         assertThat(text(metadata.pairs())).isEqualTo("{\"Color\":\"red\"}");
@@ -108,7 +119,9 @@ class GoldenRecordTest {
 
     @Test
     void encodesAndDecodesOlderVersions() throws Exception {
-        NeedleDraft draft = NeedleDraft.of(new NeedleKey(5), new Cookie(0x0a0b0c0d)).data(bytes("abc")).build();
+        NeedleDraft draft = NeedleDraft.of(new NeedleKey(5), new Cookie(0x0a0b0c0d))
+                .data(bytes("abc"))
+                .build();
         assertThat(encode(RecordVersion.V1, draft, 9)).isEqualTo(hex(VERSION_1));
         assertThat(encode(RecordVersion.V2, draft, 9)).isEqualTo(hex(VERSION_2));
         assertThat(text(decode(VERSION_1, RecordVersion.V1, 5, 3).data())).isEqualTo("abc");
@@ -117,7 +130,10 @@ class GoldenRecordTest {
 
     @Test
     void emptyDataDropsTheMetadataAndIsMarkedLive() {
-        NeedleDraft draft = NeedleDraft.of(new NeedleKey(7), new Cookie(1)).name("gone").lastModified(5).build();
+        NeedleDraft draft = NeedleDraft.of(new NeedleKey(7), new Cookie(1))
+                .name("gone")
+                .lastModified(5)
+                .build();
         byte[] record = encode(RecordVersion.V3, draft, 2);
         assertThat(record).hasSize(32);
         assertThat(ByteBuffer.wrap(record).getInt(12)).isZero();
@@ -126,7 +142,8 @@ class GoldenRecordTest {
 
     @Test
     void recordsWithoutBodyAreMarkedInOlderVersionsToo() {
-        NeedleDraft empty = NeedleDraft.of(new NeedleKey(5), new Cookie(0x0a0b0c0d)).build();
+        NeedleDraft empty =
+                NeedleDraft.of(new NeedleKey(5), new Cookie(0x0a0b0c0d)).build();
         for (RecordVersion version : List.of(RecordVersion.V1, RecordVersion.V2)) {
             assertThat(encode(version, empty, 9)).isEqualTo(hex("""
                     0a 0b 0c 0d 00 00 00 00 00 00 00 05 00 00 00 00
@@ -144,17 +161,29 @@ class GoldenRecordTest {
     void encodesDataFromMultipleBuffers() {
         NeedleDraft draft = NeedleDraft.of(new NeedleKey(1), new Cookie(0x637037d6))
                 .data(List.of(bytes("hel"), ByteBuffer.allocateDirect(0), bytes("lo world")))
-                .name("a.txt").mime("text/plain").lastModified(1_700_000_000).build();
+                .name("a.txt")
+                .mime("text/plain")
+                .lastModified(1_700_000_000)
+                .build();
         assertThat(encode(RecordVersion.V3, draft, 1_700_000_000_123_456_789L)).isEqualTo(hex(NAMED));
     }
 
     @Test
     void omitsOversizedMetadata() throws Exception {
-        NeedleDraft draft = NeedleDraft.of(new NeedleKey(1), new Cookie(2)).data(bytes("x"))
-                .name("ä".repeat(128)).mime("m".repeat(255)).pairs(new byte[65_536]).build();
+        NeedleDraft draft = NeedleDraft.of(new NeedleKey(1), new Cookie(2))
+                .data(bytes("x"))
+                .name("ä".repeat(128))
+                .mime("m".repeat(255))
+                .pairs(new byte[65_536])
+                .build();
         byte[] record = encode(RecordVersion.V3, draft, 1);
         NeedleRecord read = NeedleRecord.parse(
-                ByteBuffer.wrap(record), RecordVersion.V3, 1, ByteBuffer.wrap(record).getInt(12), FILE, 0);
+                ByteBuffer.wrap(record),
+                RecordVersion.V3,
+                1,
+                ByteBuffer.wrap(record).getInt(12),
+                FILE,
+                0);
         assertThat(read.metadata().flags()).isEqualTo(NeedleFlags.MIME);
         assertThat(read.metadata().mime()).hasSize(255);
     }
@@ -167,7 +196,8 @@ class GoldenRecordTest {
             byte[] bad = good.clone();
             bad[bit / 8] ^= (byte) (1 << bit % 8);
             assertThatThrownBy(() -> NeedleRecord.parse(ByteBuffer.wrap(bad), RecordVersion.V3, 1, 0x26, FILE, 8))
-                    .isInstanceOf(CorruptRecordException.class).hasMessageContaining("golden.dat at 8");
+                    .isInstanceOf(CorruptRecordException.class)
+                    .hasMessageContaining("golden.dat at 8");
         }
     }
 
@@ -179,9 +209,12 @@ class GoldenRecordTest {
                 byte[] bad = good.clone();
                 bad[at] = (byte) value;
                 try {
-                    NeedleMetadata metadata =
-                            NeedleRecord.parse(ByteBuffer.wrap(bad), RecordVersion.V3, 1, 0x26, FILE, 8).metadata();
-                    assertThat(metadata.name().length() + metadata.mime().length() + metadata.pairs().remaining())
+                    NeedleMetadata metadata = NeedleRecord.parse(
+                                    ByteBuffer.wrap(bad), RecordVersion.V3, 1, 0x26, FILE, 8)
+                            .metadata();
+                    assertThat(metadata.name().length()
+                                    + metadata.mime().length()
+                                    + metadata.pairs().remaining())
                             .isLessThan(0x26);
                 } catch (CorruptRecordException detected) {
                     assertThat(detected.offset()).isEqualTo(8);
@@ -198,7 +231,8 @@ class GoldenRecordTest {
             assertThatThrownBy(() -> NeedleRecord.parse(cut, RecordVersion.V3, 1, 0x26, FILE, 0))
                     .isInstanceOf(CorruptRecordException.class);
         }
-        assertThat(NeedleRecord.parse(ByteBuffer.wrap(good, 0, 66), RecordVersion.V3, 1, 0x26, FILE, 0).dataBytes())
+        assertThat(NeedleRecord.parse(ByteBuffer.wrap(good, 0, 66), RecordVersion.V3, 1, 0x26, FILE, 0)
+                        .dataBytes())
                 .isEqualTo(11);
     }
 

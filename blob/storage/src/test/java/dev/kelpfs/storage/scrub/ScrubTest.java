@@ -45,7 +45,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class ScrubTest {
     private static final Path DATA = Path.of("/data");
-    private static final VolumeFiles FILES = new VolumeFiles(VolumeName.parse("7").orElseThrow(), DATA, DATA);
+    private static final VolumeFiles FILES =
+            new VolumeFiles(VolumeName.parse("7").orElseThrow(), DATA, DATA);
     private static final Scrub SCRUB = new Scrub(() -> 0, _ -> {});
 
     private final MemoryDisk disk = new MemoryDisk(InstantSource.fixed(Instant.ofEpochSecond(1_700_000_000)), 1 << 24);
@@ -72,8 +73,11 @@ class ScrubTest {
     }
 
     private void store(long key, String text) throws IOException {
-        volume.append(NeedleDraft.of(new NeedleKey(key), new Cookie(1))
-                .data(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8))).build(), Durability.PROCESS_DEATH);
+        volume.append(
+                NeedleDraft.of(new NeedleKey(key), new Cookie(1))
+                        .data(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)))
+                        .build(),
+                Durability.PROCESS_DEATH);
     }
 
     private Scrubbed scrub(ScrubDepth depth) throws IOException {
@@ -108,7 +112,10 @@ class ScrubTest {
             for (int bit = 1; bit < 0x100; bit <<= 1) {
                 flip(FILES.idx(), at, bit);
                 Scrubbed found = scrub(ScrubDepth.RECORDS);
-                assertThat(found.details()).as("byte %d ^ %d", at, bit).isNotEmpty().allMatch(detail -> detail.contains("/data/7."));
+                assertThat(found.details())
+                        .as("byte %d ^ %d", at, bit)
+                        .isNotEmpty()
+                        .allMatch(detail -> detail.contains("/data/7."));
                 flip(FILES.idx(), at, bit);
             }
         }
@@ -129,7 +136,9 @@ class ScrubTest {
                 boolean flags = body > 0 && at == 16 + body - 1;
                 if (flags || body == 0 && at >= 16) continue;
                 flip(FILES.dat(), record + at, 1);
-                assertThat(scrub(ScrubDepth.RECORDS).problems()).as("byte %d of the record for row %d", at, row).isPositive();
+                assertThat(scrub(ScrubDepth.RECORDS).problems())
+                        .as("byte %d of the record for row %d", at, row)
+                        .isPositive();
                 flip(FILES.dat(), record + at, 1);
             }
         }
@@ -148,24 +157,36 @@ class ScrubTest {
         }
         volume = VolumeOpener.open(context, FILES).orElseThrow();
         assertThat(volume.find(new NeedleKey(1))).isInstanceOf(FindResult.Missing.class);
-        assertThat(scrub(ScrubDepth.RECORDS).details()).singleElement().asString()
-                .contains("/data/7.dat at offset 8: found a complete record for key 1 ", "no index row points to it", "weed fix");
+        assertThat(scrub(ScrubDepth.RECORDS).details())
+                .singleElement()
+                .asString()
+                .contains(
+                        "/data/7.dat at offset 8: found a complete record for key 1 ",
+                        "no index row points to it",
+                        "weed fix");
     }
 
     @Test
     void reportsWhetherCorruptFileIsLive() throws IOException {
         flip(FILES.dat(), 8 + 25, 1);
         flip(FILES.dat(), 8 + 48 + 25, 1);
-        assertThat(scrub(ScrubDepth.RECORDS).details()).hasSize(2)
-                .anySatisfy(live -> assertThat(live).contains("/data/7.dat at 8: ", "key 1 ").doesNotContain("vacuum"))
-                .anySatisfy(dead -> assertThat(dead).contains("/data/7.dat at 56: ", "key 2 ", "the next vacuum will drop it"));
+        assertThat(scrub(ScrubDepth.RECORDS).details())
+                .hasSize(2)
+                .anySatisfy(live -> assertThat(live)
+                        .contains("/data/7.dat at 8: ", "key 1 ")
+                        .doesNotContain("vacuum"))
+                .anySatisfy(dead ->
+                        assertThat(dead).contains("/data/7.dat at 56: ", "key 2 ", "the next vacuum will drop it"));
     }
 
     @ParameterizedTest
     @EnumSource
     void detectsUnexpectedFileSizes(ScrubDepth depth) throws IOException {
         resize(FILES.idx(), 5);
-        assertThat(scrub(depth).details()).singleElement().asString().contains("/data/7.idx has 165 bytes, expected 160");
+        assertThat(scrub(depth).details())
+                .singleElement()
+                .asString()
+                .contains("/data/7.idx has 165 bytes, expected 160");
         resize(FILES.idx(), -5);
         resize(FILES.dat(), 100);
         assertThat(scrub(depth).details()).singleElement().asString().contains("/data/7.dat has ");
@@ -185,7 +206,8 @@ class ScrubTest {
         assertThat(scrub(ScrubDepth.INDEX).details()).anyMatch(detail -> detail.contains("overlap"));
         flip(FILES.idx(), IndexRow.BYTES + 11, 0xf);
         flip(FILES.idx(), IndexRow.BYTES + 12, 1);
-        assertThat(scrub(ScrubDepth.INDEX).details()).anyMatch(detail -> detail.contains("extends past the end of the data"));
+        assertThat(scrub(ScrubDepth.INDEX).details())
+                .anyMatch(detail -> detail.contains("extends past the end of the data"));
         flip(FILES.idx(), IndexRow.BYTES + 12, 0x80);
         assertThat(scrub(ScrubDepth.INDEX).details()).anyMatch(detail -> detail.contains("invalid row for key"));
     }
@@ -204,7 +226,8 @@ class ScrubTest {
                 volume.delete(new NeedleKey(6), Optional.empty(), Durability.PROCESS_DEATH);
                 store(100 + key, "new");
                 if (key == 3) {
-                    assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
+                    assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, _ -> {}))
+                            .isInstanceOf(CompactResult.Compacted.class);
                     assertThat(vacuum.commit(volume)).isInstanceOf(CommitResult.Committed.class);
                 }
             } catch (IOException failed) {
@@ -212,7 +235,8 @@ class ScrubTest {
             }
         });
         long bytes = volume.numbers().datBytes();
-        assertThat(slow.run(volume, ScrubDepth.RECORDS, 100, () -> false)).isEqualTo(new Scrubbed(8, 0, List.of(), List.of()));
+        assertThat(slow.run(volume, ScrubDepth.RECORDS, 100, () -> false))
+                .isEqualTo(new Scrubbed(8, 0, List.of(), List.of()));
         assertThat(pauses.get()).isGreaterThan(3);
         assertThat(nanos.get()).as("100 bytes per second").isGreaterThan((bytes - 50) * 10_000_000);
         assertThat(scrub(ScrubDepth.RECORDS).problems()).isZero();

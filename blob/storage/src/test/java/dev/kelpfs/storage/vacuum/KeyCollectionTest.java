@@ -20,7 +20,8 @@ class KeyCollectionTest {
             keys.add(key);
             expected.add(key);
         }
-        assertThat(keys.sorted()).hasValueSatisfying(all -> assertThat(all).containsExactly(expected.toArray(Long[]::new)));
+        assertThat(keys.sorted())
+                .hasValueSatisfying(all -> assertThat(all).containsExactly(expected.toArray(Long[]::new)));
     }
 
     /** Regression: a vacuum that removed more than four million files succeeded but reported a failure. */

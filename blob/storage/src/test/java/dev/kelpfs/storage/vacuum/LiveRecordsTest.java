@@ -16,7 +16,8 @@ class LiveRecordsTest {
             index.put(3, IndexEntry.deleted(IndexEntry.of(200, 10)));
             index.put(4, IndexEntry.of(6000, 10));
             assertThat(LiveRecords.sum(index, 6000, RecordVersion.V3))
-                    .isEqualTo(new LiveRecords.Sum(2, RecordVersion.V3.recordBytes(100) + RecordVersion.V3.recordBytes(0)));
+                    .isEqualTo(new LiveRecords.Sum(
+                            2, RecordVersion.V3.recordBytes(100) + RecordVersion.V3.recordBytes(0)));
         }
     }
 }

@@ -31,12 +31,13 @@ class TombstonesTest {
 
     private Optional<TreeSet<Long>> tombstones(Volume volume) throws IOException {
         try (DiskFile dat = disk.open(FILES.dat(), Open.READ)) {
-            return Tombstones.read(disk, FILES, dat, volume.numbers().revision()).map(found -> {
-                TreeSet<Long> keys = new TreeSet<>();
-                found.forEach(keys::add);
-                keys.forEach(key -> assertThat(found.contains(key)).isTrue());
-                return keys;
-            });
+            return Tombstones.read(disk, FILES, dat, volume.numbers().revision())
+                    .map(found -> {
+                        TreeSet<Long> keys = new TreeSet<>();
+                        found.forEach(keys::add);
+                        keys.forEach(key -> assertThat(found.contains(key)).isTrue());
+                        return keys;
+                    });
         }
     }
 
@@ -44,15 +45,20 @@ class TombstonesTest {
     void deletionsOutliveSeveralVacuums() throws Exception {
         Volume volume = VacuumFixtures.create(disk);
         for (long key : new long[] {1, 2, 3, 4, -5}) put(volume, key, CONTENT);
-        assertThat(tombstones(volume)).as("never vacuumed").hasValueSatisfying(keys -> assertThat(keys).isEmpty());
+        assertThat(tombstones(volume))
+                .as("never vacuumed")
+                .hasValueSatisfying(keys -> assertThat(keys).isEmpty());
         delete(volume, 2);
         delete(volume, -5);
         vacuum(volume);
-        assertThat(tombstones(volume)).hasValueSatisfying(keys -> assertThat(keys).containsExactly(-5L, 2L));
+        assertThat(tombstones(volume))
+                .hasValueSatisfying(keys -> assertThat(keys).containsExactly(-5L, 2L));
         put(volume, 2, CONTENT);
         delete(volume, 3);
         vacuum(volume);
-        assertThat(tombstones(volume)).as("2 was stored again").hasValueSatisfying(keys -> assertThat(keys).containsExactly(-5L, 3L));
+        assertThat(tombstones(volume))
+                .as("2 was stored again")
+                .hasValueSatisfying(keys -> assertThat(keys).containsExactly(-5L, 3L));
     }
 
     @Test
@@ -66,7 +72,8 @@ class TombstonesTest {
         delete(volume, 2);
         VACUUM.commit(volume);
         vacuum(volume);
-        assertThat(tombstones(volume)).hasValueSatisfying(keys -> assertThat(keys).containsExactly(2L, 3L));
+        assertThat(tombstones(volume))
+                .hasValueSatisfying(keys -> assertThat(keys).containsExactly(2L, 3L));
     }
 
     @Test
@@ -84,7 +91,9 @@ class TombstonesTest {
         assertThat(opened.numbers().revision()).isEqualTo(2);
         assertThat(tombstones(opened)).isEmpty();
         vacuum(opened);
-        assertThat(tombstones(opened)).as("it is unknown what the foreign vacuum removed").isEmpty();
+        assertThat(tombstones(opened))
+                .as("it is unknown what the foreign vacuum removed")
+                .isEmpty();
         assertThat(disk.exists(FILES.tombstones())).isFalse();
     }
 

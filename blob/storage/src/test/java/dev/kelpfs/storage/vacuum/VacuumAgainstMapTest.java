@@ -56,8 +56,10 @@ class VacuumAgainstMapTest {
         /** Injects faults only into the vacuum's files, and not while they are replacing the old ones. */
         private Fault fault(DiskCall call) {
             boolean writes = call.kind() == DiskCall.Kind.WRITE || call.kind() == DiskCall.Kind.SYNC;
-            if (!faulty || !writes || !call.path().toString().contains(".cp") || random.nextInt(4) > 0) return Fault.NONE;
-            IOException failure = random.nextBoolean() ? new IOException("planned") : new DiskFullException(call.path());
+            if (!faulty || !writes || !call.path().toString().contains(".cp") || random.nextInt(4) > 0)
+                return Fault.NONE;
+            IOException failure =
+                    random.nextBoolean() ? new IOException("planned") : new DiskFullException(call.path());
             return new Fault.Fail(failure, random.nextInt((int) call.bytes() + 1));
         }
 
@@ -138,7 +140,8 @@ class VacuumAgainstMapTest {
             for (long key = -KEYS; key <= KEYS; key++) {
                 byte[] expected = model.get(key);
                 Optional<byte[]> found = VacuumFixtures.get(volume, key);
-                assertThat(found.map(Arrays::toString)).as("key %d", key)
+                assertThat(found.map(Arrays::toString))
+                        .as("key %d", key)
                         .isEqualTo(Optional.ofNullable(expected).map(Arrays::toString));
             }
         }

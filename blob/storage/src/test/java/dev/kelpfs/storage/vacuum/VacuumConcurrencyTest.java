@@ -56,6 +56,7 @@ class VacuumConcurrencyTest {
 
     /** The acknowledged version of each key, negated once deleted. Modified only by the key's writer. */
     private final AtomicLong[] acknowledged = new AtomicLong[WRITERS * KEYS_PER_WRITER];
+
     private final AtomicLong[] started = new AtomicLong[WRITERS * KEYS_PER_WRITER];
     private final AtomicBoolean stop = new AtomicBoolean();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -97,7 +98,8 @@ class VacuumConcurrencyTest {
             Vacuum vacuum = new Vacuum(Ticker.system(), Sleeper.sleeping());
             int committed = 0;
             while (committed < vacuums && failure.get() == null) {
-                assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
+                assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                        .isInstanceOf(CompactResult.Compacted.class);
                 awaitWrites(WRITES_PER_VACUUM);
                 if (vacuum.commit(volume) instanceof CommitResult.Committed) committed++;
             }
@@ -149,7 +151,9 @@ class VacuumConcurrencyTest {
                 continue;
             }
             byte[] data = content(slot, next, random.nextInt(8, maxBytes));
-            NeedleDraft draft = NeedleDraft.of(key(slot), new Cookie(slot)).data(ByteBuffer.wrap(data)).build();
+            NeedleDraft draft = NeedleDraft.of(key(slot), new Cookie(slot))
+                    .data(ByteBuffer.wrap(data))
+                    .build();
             AppendResult result = inline ? volume.tryAppend(draft) : volume.append(draft, durability);
             if (result instanceof AppendResult.Stored) acknowledged[slot].set(next);
             else assertThat(result).isInstanceOf(AppendResult.Busy.class);
@@ -159,9 +163,10 @@ class VacuumConcurrencyTest {
 
     private static boolean delete(Volume volume, int slot, boolean inline, Durability durability) throws IOException {
         Optional<Cookie> cookie = Optional.of(new Cookie(slot));
-        DeleteResult result = inline ? volume.tryDelete(key(slot), cookie) : volume.delete(key(slot), cookie, durability);
-        assertThat(result).isInstanceOfAny(
-                DeleteResult.Deleted.class, DeleteResult.NotFound.class, DeleteResult.Busy.class);
+        DeleteResult result =
+                inline ? volume.tryDelete(key(slot), cookie) : volume.delete(key(slot), cookie, durability);
+        assertThat(result)
+                .isInstanceOfAny(DeleteResult.Deleted.class, DeleteResult.NotFound.class, DeleteResult.Busy.class);
         return result instanceof DeleteResult.Deleted;
     }
 
@@ -182,7 +187,9 @@ class VacuumConcurrencyTest {
         FindResult found = volume.find(key(slot));
         if (!(found instanceof FindResult.Hit hit)) {
             assertThat(found).isNotInstanceOf(FindResult.Unmounted.class);
-            assertThat(minVersion <= 0 || started[slot].get() > minVersion).as("key %d is missing; it had version %d", slot, minVersion).isTrue();
+            assertThat(minVersion <= 0 || started[slot].get() > minVersion)
+                    .as("key %d is missing; it had version %d", slot, minVersion)
+                    .isTrue();
             return;
         }
         try (hit) {
@@ -191,7 +198,9 @@ class VacuumConcurrencyTest {
             record.data().get(data);
             long version = ByteBuffer.wrap(data).getLong();
             assertThat(data).as("key %d", slot).isEqualTo(content(slot, version, data.length));
-            assertThat(version).as("key %d", slot).isBetween(Math.abs(minVersion) + (minVersion < 0 ? 1 : 0), started[slot].get());
+            assertThat(version)
+                    .as("key %d", slot)
+                    .isBetween(Math.abs(minVersion) + (minVersion < 0 ? 1 : 0), started[slot].get());
         }
     }
 

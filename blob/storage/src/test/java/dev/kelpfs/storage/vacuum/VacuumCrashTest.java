@@ -64,7 +64,8 @@ class VacuumCrashTest {
             random = new SplittableRandom(seed);
             for (long key = 1; key <= KEYS; key++) histories.put(key, new KeyHistory());
             MemoryDisk memory = VacuumFixtures.disk();
-            VacuumFixtures.create(memory, files, Ttl.NONE, new VacuumFixtures.Clock()).unmount(true);
+            VacuumFixtures.create(memory, files, Ttl.NONE, new VacuumFixtures.Clock())
+                    .unmount(true);
             disk = new FaultyDisk(memory, plan);
             try {
                 execute(files);
@@ -131,7 +132,8 @@ class VacuumCrashTest {
 
         void check(Disk left, VolumeFiles files, String description, boolean powerLoss) throws IOException {
             Volume opened = VacuumFixtures.open(left, files);
-            if (!powerLoss) assertThat(opened.readOnly().reasons()).as(description).isEmpty();
+            if (!powerLoss)
+                assertThat(opened.readOnly().reasons()).as(description).isEmpty();
             check(opened, description, powerLoss);
             List<String> names = new ArrayList<>(left.list(VacuumFixtures.DATA));
             names.addAll(left.list(VacuumFixtures.INDEX));
@@ -149,10 +151,13 @@ class VacuumCrashTest {
                     found = VacuumFixtures.get(opened, each.getKey());
                 } catch (IOException corrupt) {
                     // Allowed for unsynced data: the corruption is reported, and wrong bytes are never returned.
-                    assertThat(powerLoss && allowed.size() > 1).as("%s: key %d: %s", description, each.getKey(), corrupt).isTrue();
+                    assertThat(powerLoss && allowed.size() > 1)
+                            .as("%s: key %d: %s", description, each.getKey(), corrupt)
+                            .isTrue();
                     continue;
                 }
-                assertThat(allowed).as("%s: key %d is %s", description, each.getKey(), found.map(Arrays::toString))
+                assertThat(allowed)
+                        .as("%s: key %d is %s", description, each.getKey(), found.map(Arrays::toString))
                         .anyMatch(version -> version.isPresent() == found.isPresent()
                                 && (version.isEmpty() || Arrays.equals(version.get(), found.get())));
             }
@@ -169,7 +174,8 @@ class VacuumCrashTest {
     void survivesProcessCrashAtEveryCall() {
         long done = SeededRounds.run("death of the process in a vacuum", HISTORIES, seed -> {
             VolumeFiles files = files(seed);
-            int calls = new Run(seed.value(), files, FaultPlan.NONE).ended().disk.calls();
+            int calls =
+                    new Run(seed.value(), files, FaultPlan.NONE).ended().disk.calls();
             for (int crash = 1; crash <= calls; crash++) {
                 for (int bytes : new int[] {0, 9, Integer.MAX_VALUE}) {
                     Run run = new Run(seed.value(), files, FaultPlan.crashAt(crash, bytes)).ended();
@@ -189,7 +195,8 @@ class VacuumCrashTest {
     void survivesPowerLossAtEveryCall() {
         long done = SeededRounds.run("power loss in a vacuum", HISTORIES, seed -> {
             VolumeFiles files = files(seed);
-            int calls = new Run(seed.value(), files, FaultPlan.NONE).ended().disk.calls();
+            int calls =
+                    new Run(seed.value(), files, FaultPlan.NONE).ended().disk.calls();
             for (int crash = 1; crash <= calls + 1; crash++) {
                 Run run = new Run(seed.value(), files, FaultPlan.crashAt(crash, 9)).ended();
                 PowerLossEnumerator losses = new PowerLossEnumerator();
@@ -202,7 +209,11 @@ class VacuumCrashTest {
                 } while (more && ++walked < 24);
                 SplittableRandom random = seed.derive(crash).random();
                 for (int i = 0; more && i < 24; i++) {
-                    powerLoss(run, files, PowerLossChoices.random(random), "crash in call " + crash + ", random loss " + i);
+                    powerLoss(
+                            run,
+                            files,
+                            PowerLossChoices.random(random),
+                            "crash in call " + crash + ", random loss " + i);
                     states.incrementAndGet();
                 }
             }
@@ -211,7 +222,8 @@ class VacuumCrashTest {
         assertThat(states.get()).isGreaterThan(1_000 * done);
     }
 
-    private static void powerLoss(Run run, VolumeFiles files, PowerLossChoices losses, String description) throws IOException {
+    private static void powerLoss(Run run, VolumeFiles files, PowerLossChoices losses, String description)
+            throws IOException {
         MemoryDisk left = run.disk.afterPowerLoss(losses);
         try {
             run.check(left, files, description, true);
@@ -224,15 +236,18 @@ class VacuumCrashTest {
     @Test
     void anyFailedCallLeavesVolumeIntact() {
         SeededRounds.run("a failing call in a vacuum", HISTORIES, seed -> {
-            int calls = new Run(seed.value(), files(seed), FaultPlan.NONE).ended().disk.calls();
+            int calls = new Run(seed.value(), files(seed), FaultPlan.NONE)
+                    .ended()
+                    .disk
+                    .calls();
             for (int at = 1; at <= calls; at++) fail(seed.value(), files(seed), at);
         });
     }
 
     private static void fail(long seed, VolumeFiles files, int at) throws IOException {
         String description = "seed " + seed + ", call " + at + " fails";
-        Run run = new Run(seed, files, call -> call.number() == at
-                ? new Fault.Fail(new IOException("planned"), 0) : Fault.NONE);
+        Run run = new Run(
+                seed, files, call -> call.number() == at ? new Fault.Fail(new IOException("planned"), 0) : Fault.NONE);
         // Unless it was unmounted at the end, the volume must still return the correct contents.
         if (run.end != null && run.volume != null) run.check(run.volume, description, false);
         run.check(run.disk.afterProcessDeath(), files, description, false);

@@ -94,8 +94,10 @@ final class VacuumFixtures {
     }
 
     static NeedleDraft draft(long key, byte[] data) {
-        return NeedleDraft.of(new NeedleKey(key), new Cookie(77)).data(ByteBuffer.wrap(data))
-                .lastModified(START_SECONDS).build();
+        return NeedleDraft.of(new NeedleKey(key), new Cookie(77))
+                .data(ByteBuffer.wrap(data))
+                .lastModified(START_SECONDS)
+                .build();
     }
 
     static DeleteResult delete(Volume volume, long key) throws IOException {
@@ -116,14 +118,15 @@ final class VacuumFixtures {
     /** Compacts and commits. */
     static CommitResult vacuum(Volume volume) throws IOException {
         CompactResult compacted = VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
-        if (!(compacted instanceof CompactResult.Compacted)) throw new AssertionError("compaction returned " + compacted);
+        if (!(compacted instanceof CompactResult.Compacted))
+            throw new AssertionError("compaction returned " + compacted);
         return VACUUM.commit(volume);
     }
 
     static byte[] bytes(Disk disk, Path path) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ)) {
             ByteBuffer all = ByteBuffer.allocate((int) file.size());
-            while (all.hasRemaining() && file.read(all, all.position()) > 0) { }
+            while (all.hasRemaining() && file.read(all, all.position()) > 0) {}
             return all.array();
         }
     }

@@ -92,7 +92,8 @@ class VacuumPiecewiseReadTest {
             Vacuum vacuum = new Vacuum(Ticker.system(), Sleeper.sleeping());
             int vacuums = 0;
             while (acrossSwaps.get() < wanted && failure.get() == null) {
-                assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
+                assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                        .isInstanceOf(CompactResult.Compacted.class);
                 if (vacuum.commit(volume) instanceof CommitResult.Committed) vacuums++;
             }
             stop.set(true);
@@ -136,7 +137,9 @@ class VacuumPiecewiseReadTest {
 
     private static void store(Volume volume, int key, SplittableRandom random) throws IOException {
         byte[] data = content(key, random.nextLong(), random.nextInt(MIN_BYTES, MAX_BYTES));
-        NeedleDraft draft = NeedleDraft.of(new NeedleKey(key), new Cookie(key)).data(ByteBuffer.wrap(data)).build();
+        NeedleDraft draft = NeedleDraft.of(new NeedleKey(key), new Cookie(key))
+                .data(ByteBuffer.wrap(data))
+                .build();
         assertThat(volume.append(draft, Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
     }
 
@@ -188,7 +191,8 @@ class VacuumPiecewiseReadTest {
         long start = System.nanoTime();
         while ((volume.numbers().revision() - revision & 0xffff) > 0x7fff) {
             if (stop.get()) return false;
-            if (System.nanoTime() - start > TIMEOUT_NANOS) throw new AssertionError("no vacuum was committed within a minute");
+            if (System.nanoTime() - start > TIMEOUT_NANOS)
+                throw new AssertionError("no vacuum was committed within a minute");
             // Yield the CPU to the vacuum.
             LockSupport.parkNanos(100_000);
         }

@@ -57,7 +57,8 @@ class VacuumReserveTest {
             return Fault.NONE;
         });
         Volume volume = filled(watched);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                .isInstanceOf(CompactResult.Compacted.class);
         assertThat(calls.stream().map(DiskCall::kind).toList())
                 .startsWith(DiskCall.Kind.CREATE, DiskCall.Kind.RESERVE)
                 .containsOnlyOnce(DiskCall.Kind.RESERVE);
@@ -67,7 +68,9 @@ class VacuumReserveTest {
         calls.clear();
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.preallocating(50 << 20), NO_OBSERVER))
                 .isInstanceOf(CompactResult.Compacted.class);
-        assertThat(calls.get(1)).extracting(DiskCall::kind, DiskCall::bytes).containsExactly(DiskCall.Kind.RESERVE, 50L << 20);
+        assertThat(calls.get(1))
+                .extracting(DiskCall::kind, DiskCall::bytes)
+                .containsExactly(DiskCall.Kind.RESERVE, 50L << 20);
     }
 
     @Test
@@ -75,7 +78,9 @@ class VacuumReserveTest {
         List<DiskCall.Kind> newFileCalls = new ArrayList<>();
         FaultyDisk full = new FaultyDisk(VacuumFixtures.disk(), call -> {
             if (call.path().toString().contains(".cp")) newFileCalls.add(call.kind());
-            return call.kind() == DiskCall.Kind.RESERVE ? new Fault.Fail(new DiskFullException(call.path()), 0) : Fault.NONE;
+            return call.kind() == DiskCall.Kind.RESERVE
+                    ? new Fault.Fail(new DiskFullException(call.path()), 0)
+                    : Fault.NONE;
         });
         Volume volume = filled(full);
         assertStops(full, volume);
@@ -96,7 +101,9 @@ class VacuumReserveTest {
         assertStops(disk, volume);
         assertThat(newFileCalls).doesNotContain(DiskCall.Kind.WRITE);
         memory.delete(FILLER);
-        assertThat(disk.space(VacuumFixtures.DATA).freeBytes()).as("nothing stays reserved").isGreaterThan(4_900_000);
+        assertThat(disk.space(VacuumFixtures.DATA).freeBytes())
+                .as("nothing stays reserved")
+                .isGreaterThan(4_900_000);
         put(volume, KEYS + 1, data(1));
     }
 
@@ -107,7 +114,8 @@ class VacuumReserveTest {
         Volume volume = filled(memory);
         for (int key = 3; key <= KEYS; key++) VacuumFixtures.delete(volume, key);
         fillExcept(memory, 3 * DATA_BYTES);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                .isInstanceOf(CompactResult.Compacted.class);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
         assertThat(memory.space(VacuumFixtures.DATA).freeBytes()).isGreaterThan((KEYS - 2L) * DATA_BYTES);
         assertThat(get(volume, 1)).hasValue(data(1));
@@ -141,10 +149,14 @@ class VacuumReserveTest {
 
     private static void assertStops(Disk disk, Volume volume) throws IOException {
         byte[] before = VacuumFixtures.bytes(disk, VacuumFixtures.FILES.dat());
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOfSatisfying(CompactResult.NoSpace.class,
-                none -> assertThat(none.detail()).contains("7.cpd"));
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                .isInstanceOfSatisfying(
+                        CompactResult.NoSpace.class,
+                        none -> assertThat(none.detail()).contains("7.cpd"));
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.NothingCompacted.class);
-        assertThat(disk.list(VacuumFixtures.DATA)).contains("7.dat", "7.idx", "7.vif").noneMatch(name -> name.contains(".cp"));
+        assertThat(disk.list(VacuumFixtures.DATA))
+                .contains("7.dat", "7.idx", "7.vif")
+                .noneMatch(name -> name.contains(".cp"));
         assertThat(VacuumFixtures.bytes(disk, VacuumFixtures.FILES.dat())).isEqualTo(before);
         assertThat(volume.readOnly().reasons()).isEmpty();
         for (int key = 1; key <= KEYS; key++) assertThat(get(volume, key)).hasValue(data(key));

@@ -115,7 +115,8 @@ class VacuumStatesTest {
                 return false;
             }
         };
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, observer)).isInstanceOf(CompactResult.Compacted.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, observer))
+                .isInstanceOf(CompactResult.Compacted.class);
         assertThat(cleanups).singleElement().isInstanceOf(CleanupResult.Committing.class);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
     }
@@ -126,7 +127,9 @@ class VacuumStatesTest {
         VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
         delete(volume, 6);
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
-                .isInstanceOfSatisfying(CompactResult.Compacted.class, done -> assertThat(done.copied()).isEqualTo(4));
+                .isInstanceOfSatisfying(
+                        CompactResult.Compacted.class,
+                        done -> assertThat(done.copied()).isEqualTo(4));
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
     }
 
@@ -134,7 +137,8 @@ class VacuumStatesTest {
     void removesStaleCommitMarker() throws Exception {
         Volume volume = filled(disk);
         VacuumFixtures.write(disk, FILES.compactionCommit(), new byte[0]);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                .isInstanceOf(CompactResult.Compacted.class);
         assertThat(disk.exists(FILES.compactionCommit())).isFalse();
     }
 
@@ -169,17 +173,22 @@ class VacuumStatesTest {
     void rejectsReadOnlyAndBrokenVolumes() throws Exception {
         Volume volume = filled(disk);
         volume.markReadOnly(false, false);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Rejected.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                .isInstanceOf(CompactResult.Rejected.class);
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.includingMarkedReadOnly(), NO_OBSERVER))
                 .isInstanceOf(CompactResult.Compacted.class);
         assertThat(VACUUM.commit(volume))
-                .isInstanceOfSatisfying(CommitResult.Committed.class, done -> assertThat(done.wasReadOnly()).isTrue());
+                .isInstanceOfSatisfying(
+                        CommitResult.Committed.class,
+                        done -> assertThat(done.wasReadOnly()).isTrue());
         assertThat(volume.readOnly().has(ReadOnlyCause.MARKED)).isTrue();
         volume.markWritable();
         volume.setDiskLow(true, "the disk is low");
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                .isInstanceOf(CompactResult.Compacted.class);
         volume.unmount(true);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isEqualTo(new CompactResult.Unmounted());
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                .isEqualTo(new CompactResult.Unmounted());
         assertThat(disk.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.tombstones", "7.vif");
     }
 
@@ -189,7 +198,8 @@ class VacuumStatesTest {
         FaultyDisk faulty = new FaultyDisk(disk, call -> plan.get().decide(call));
         Volume volume = filled(faulty);
         VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
-        plan.set(call -> call.kind() == DiskCall.Kind.SYNC ? new Fault.Fail(new IOException("planned"), 0) : Fault.NONE);
+        plan.set(
+                call -> call.kind() == DiskCall.Kind.SYNC ? new Fault.Fail(new IOException("planned"), 0) : Fault.NONE);
         assertThatThrownBy(volume::sync).isInstanceOf(IOException.class);
         plan.set(FaultPlan.NONE);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Rejected.class);
@@ -212,7 +222,10 @@ class VacuumStatesTest {
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
                 .isInstanceOfSatisfying(CompactResult.Unreadable.class, corruption -> {
                     assertThat(corruption.keyBits()).isEqualTo(7);
-                    assertThat(corruption.detail()).contains("7.dat").contains("at " + (8 + 6 * record)).contains("checksum");
+                    assertThat(corruption.detail())
+                            .contains("7.dat")
+                            .contains("at " + (8 + 6 * record))
+                            .contains("checksum");
                 });
         assertThat(disk.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.NothingCompacted.class);
@@ -242,7 +255,9 @@ class VacuumStatesTest {
         byte[] data = new byte[1000];
         for (int key = 1; key <= 30; key++) put(volume, key, data);
         assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
-                .isInstanceOfSatisfying(CompactResult.NoSpace.class, none -> assertThat(none.detail()).contains("free bytes"));
+                .isInstanceOfSatisfying(
+                        CompactResult.NoSpace.class,
+                        none -> assertThat(none.detail()).contains("free bytes"));
         assertThat(small.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
         assertThat(VACUUM.compact(filled(disk), CompactOptions.DEFAULT.preallocating(2L << 30), NO_OBSERVER))
                 .isInstanceOf(CompactResult.NoSpace.class);
@@ -255,8 +270,11 @@ class VacuumStatesTest {
             int[] writes = {0};
             MemoryDisk memory = VacuumFixtures.disk();
             FaultyDisk faulty = new FaultyDisk(memory, call -> {
-                boolean vacuumFile = call.kind() == DiskCall.Kind.WRITE && call.path().toString().contains(".cp");
-                return vacuumFile && ++writes[0] == failing ? new Fault.Fail(new DiskFullException(call.path()), 5) : Fault.NONE;
+                boolean vacuumFile = call.kind() == DiskCall.Kind.WRITE
+                        && call.path().toString().contains(".cp");
+                return vacuumFile && ++writes[0] == failing
+                        ? new Fault.Fail(new DiskFullException(call.path()), 5)
+                        : Fault.NONE;
             });
             Volume volume = filled(faulty);
             CompactResult compacted = VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
@@ -288,7 +306,9 @@ class VacuumStatesTest {
         clock.seconds.addAndGet(2);
         assertThat(copied(volume)).as("1 and 3 have expired").isEqualTo(2);
         clock.seconds.addAndGet(3600);
-        assertThat(copied(volume)).as("the TTL of 4 starts at its modification time").isEqualTo(1);
+        assertThat(copied(volume))
+                .as("the TTL of 4 starts at its modification time")
+                .isEqualTo(1);
         clock.seconds.addAndGet(3600);
         assertThat(copied(volume)).isZero();
         vacuum(volume);
@@ -376,7 +396,8 @@ class VacuumStatesTest {
             public boolean isCancelled() {
                 inside.countDown();
                 try {
-                    if (!resume.await(60, TimeUnit.SECONDS)) throw new IllegalStateException("timed out waiting to resume the vacuum");
+                    if (!resume.await(60, TimeUnit.SECONDS))
+                        throw new IllegalStateException("timed out waiting to resume the vacuum");
                 } catch (InterruptedException stop) {
                     throw new IllegalStateException(stop);
                 }
@@ -391,7 +412,8 @@ class VacuumStatesTest {
             }
         });
         assertThat(inside.await(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isEqualTo(new CompactResult.AlreadyRunning());
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                .isEqualTo(new CompactResult.AlreadyRunning());
         assertThat(VACUUM.commit(volume)).isEqualTo(new CommitResult.StillRunning());
         put(volume, 50, TWO);
         Thread unmounting = Thread.ofPlatform().start(() -> {

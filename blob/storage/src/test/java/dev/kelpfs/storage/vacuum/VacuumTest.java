@@ -74,8 +74,8 @@ class VacuumTest {
         for (long key : new long[] {0x30, 0x10, 0x40, -1}) expected.write(record(before, rows.get(key)));
         assertThat(bytes(disk, FILES.dat())).isEqualTo(expected.toByteArray());
         assertThat(result).isEqualTo(new CommitResult.Committed(false, expected.size(), 1));
-        assertThat(HexFormat.ofDelimiter(" ").formatHex(bytes(disk, FILES.idx()))).isEqualTo(
-                "00 00 00 00 00 00 00 30 00 00 00 01 00 00 00 0d "
+        assertThat(HexFormat.ofDelimiter(" ").formatHex(bytes(disk, FILES.idx())))
+                .isEqualTo("00 00 00 00 00 00 00 30 00 00 00 01 00 00 00 0d "
                         + "00 00 00 00 00 00 00 10 00 00 00 07 00 00 00 1e "
                         + "00 00 00 00 00 00 00 40 00 00 00 0f 00 00 00 00 "
                         + "ff ff ff ff ff ff ff ff 00 00 00 13 00 00 00 0d");
@@ -175,7 +175,10 @@ class VacuumTest {
                 ByteBuffer record = ByteBuffer.allocate((int) hit.needle().recordBytes());
                 hit.needle().read(record);
                 hit.needle().parse(record);
-                contents.put(key, HexFormat.of().formatHex(record.array(), 0, 16 + hit.needle().bodyBytes()));
+                contents.put(
+                        key,
+                        HexFormat.of()
+                                .formatHex(record.array(), 0, 16 + hit.needle().bodyBytes()));
             }
         }
         return contents;
@@ -215,8 +218,11 @@ class VacuumTest {
         String superblock = version + "00000000070000";
         VacuumFixtures.write(disk, FILES.dat(), format.parseHex(superblock + record + record));
         int second = (8 + record.length() / 2) / 8;
-        VacuumFixtures.write(disk, FILES.idx(), format.parseHex(("0000000000000005" + "00000001" + "%08x"
-                + "0000000000000005" + "%08x" + "%08x").formatted(bodyBytes, second, bodyBytes)));
+        VacuumFixtures.write(
+                disk,
+                FILES.idx(),
+                format.parseHex(("0000000000000005" + "00000001" + "%08x" + "0000000000000005" + "%08x" + "%08x")
+                        .formatted(bodyBytes, second, bodyBytes)));
         Volume volume = VacuumFixtures.open(disk);
         vacuum(volume);
         assertThat(format.formatHex(bytes(disk, FILES.dat()))).isEqualTo(version + "00000000080000" + record);
@@ -262,7 +268,8 @@ class VacuumTest {
         volume = VacuumFixtures.open(counting);
         bytes.set(0);
         calls.set(0);
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER)).isInstanceOf(CompactResult.Compacted.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER))
+                .isInstanceOf(CompactResult.Compacted.class);
         assertThat(bytes.get()).isBetween(30 * 150_000L, 30 * 150_000L + 500_000);
         assertThat(calls.get()).isLessThan(4 * 60);
     }
@@ -311,7 +318,8 @@ class VacuumTest {
                 return false;
             }
         };
-        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, concurrentChanges)).isInstanceOf(CompactResult.Compacted.class);
+        assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, concurrentChanges))
+                .isInstanceOf(CompactResult.Compacted.class);
         delete(volume, 5);
         put(volume, 5, TWO);
         delete(volume, 6);
@@ -328,9 +336,12 @@ class VacuumTest {
     }
 
     private static void check(Volume volume) throws IOException {
-        for (long gone : new long[] {1, 9, 3, 21, 6}) assertThat(get(volume, gone)).as("key %d", gone).isEmpty();
-        for (long two : new long[] {2, 8, 20, 5}) assertThat(get(volume, two)).as("key %d", two).hasValue(TWO);
-        for (long empty : new long[] {22, 4}) assertThat(get(volume, empty)).as("key %d", empty).hasValue(new byte[0]);
+        for (long gone : new long[] {1, 9, 3, 21, 6})
+            assertThat(get(volume, gone)).as("key %d", gone).isEmpty();
+        for (long two : new long[] {2, 8, 20, 5})
+            assertThat(get(volume, two)).as("key %d", two).hasValue(TWO);
+        for (long empty : new long[] {22, 4})
+            assertThat(get(volume, empty)).as("key %d", empty).hasValue(new byte[0]);
         assertThat(get(volume, 7)).hasValue(ONE);
     }
 

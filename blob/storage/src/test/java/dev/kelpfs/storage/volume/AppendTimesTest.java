@@ -40,7 +40,8 @@ class AppendTimesTest {
     private final MemoryDisk disk = Volumes.disk();
 
     private VolumeContext context() {
-        return new VolumeContext(disk, () -> Instant.ofEpochSecond(0, nanos.get()), Runnable::run, new SplittableRandom(1));
+        return new VolumeContext(
+                disk, () -> Instant.ofEpochSecond(0, nanos.get()), Runnable::run, new SplittableRandom(1));
     }
 
     private Volume create() throws IOException {
@@ -59,10 +60,14 @@ class AppendTimesTest {
 
     private static List<Appended> after(Volume volume, long at) throws IOException {
         List<Appended> found = new ArrayList<>();
-        try (AppendedRecords records = volume.records().appendedAfter(START + at).orElseThrow()) {
+        try (AppendedRecords records =
+                volume.records().appendedAfter(START + at).orElseThrow()) {
             records.forEach(found::add);
             if (found.isEmpty()) assertThat(records.from()).isEqualTo(records.end());
-            else assertThat(records.from()).isEqualTo(found.stream().mapToLong(Appended::offset).min().orElseThrow());
+            else
+                assertThat(records.from())
+                        .isEqualTo(
+                                found.stream().mapToLong(Appended::offset).min().orElseThrow());
             return found;
         }
     }
@@ -75,10 +80,12 @@ class AppendTimesTest {
         put(volume, 2, 20);
         delete(volume, 1, 30);
         put(volume, 3, 40);
-        assertThat(after(volume, 0)).extracting(Appended::key).containsExactly(
-                Volumes.key(1), Volumes.key(2), Volumes.key(1), Volumes.key(3));
-        assertThat(after(volume, 10)).extracting(Appended::key).containsExactly(
-                Volumes.key(2), Volumes.key(1), Volumes.key(3));
+        assertThat(after(volume, 0))
+                .extracting(Appended::key)
+                .containsExactly(Volumes.key(1), Volumes.key(2), Volumes.key(1), Volumes.key(3));
+        assertThat(after(volume, 10))
+                .extracting(Appended::key)
+                .containsExactly(Volumes.key(2), Volumes.key(1), Volumes.key(3));
         assertThat(after(volume, 9)).hasSize(4);
         assertThat(after(volume, 20)).extracting(Appended::deletion).containsExactly(true, false);
         assertThat(after(volume, 39)).hasSize(1);
@@ -93,14 +100,16 @@ class AppendTimesTest {
         Volume volume = create();
         put(volume, 1, 10);
         put(volume, 2, 20);
-        try (AppendedRecords records = volume.records().appendedAfter(START + 10).orElseThrow()) {
+        try (AppendedRecords records =
+                volume.records().appendedAfter(START + 10).orElseThrow()) {
             put(volume, 3, 30);
             byte[] dat = Volumes.bytes(disk, FILES.dat());
             ByteBuffer target = ByteBuffer.allocate((int) (records.end() - records.from()));
             while (target.hasRemaining()) records.read(target, records.from() + target.position());
             assertThat(target.array()).isEqualTo(Arrays.copyOfRange(dat, (int) records.from(), (int) records.end()));
             assertThat(records.end()).isLessThan(dat.length);
-            assertThatIllegalArgumentException().isThrownBy(() -> records.read(ByteBuffer.allocate(8), records.from() - 8));
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> records.read(ByteBuffer.allocate(8), records.from() - 8));
             assertThatIllegalArgumentException().isThrownBy(() -> records.read(ByteBuffer.allocate(1), records.end()));
             // The files stay open while the reader uses them.
             volume.unmount(true);
@@ -141,7 +150,9 @@ class AppendTimesTest {
         int first = all.size() - found.size();
         assertThat(found).isEqualTo(all.subList(first, all.size()));
         for (int i = 0; i < all.size(); i++) {
-            long time = ByteBuffer.wrap(dat).getLong((int) all.get(i).offset() + 16 + all.get(i).bodyBytes() + 4) - START;
+            long time = ByteBuffer.wrap(dat)
+                            .getLong((int) all.get(i).offset() + 16 + all.get(i).bodyBytes() + 4)
+                    - START;
             if (i < first) assertThat(time).isLessThanOrEqualTo(since);
             if (i == first) assertThat(time).isGreaterThan(since);
         }
@@ -197,7 +208,8 @@ class AppendTimesTest {
         });
         Volume opened = Volumes.open(counting);
         reads.set(0);
-        try (AppendedRecords found = opened.records().appendedAfter(START + 10 * 2_500).orElseThrow()) {
+        try (AppendedRecords found =
+                opened.records().appendedAfter(START + 10 * 2_500).orElseThrow()) {
             try (DiskFile dat = disk.open(FILES.dat(), Open.READ)) {
                 ByteBuffer key = ByteBuffer.allocate(8);
                 dat.read(key, found.from() + 4);

@@ -72,7 +72,8 @@ class ConcurrencyTest {
         Queue<Runnable> queued = new ArrayDeque<>();
         AtomicInteger closed = new AtomicInteger();
         Disk disk = new ForwardingDisk(Volumes.disk(), file -> new CountingFile(file, closed));
-        Volume volume = VolumeOpener.create(context(disk, queued::add), Volumes.FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0);
+        Volume volume =
+                VolumeOpener.create(context(disk, queued::add), Volumes.FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0);
         volume.tryAppend(Volumes.draft(1, 1, new byte[] {1}));
         FindResult found = volume.find(Volumes.key(1));
         int before = closed.get();
@@ -124,7 +125,9 @@ class ConcurrencyTest {
         while (swaps.get() < SWAPS && failures.isEmpty()) {
             int which = swaps.incrementAndGet() % 2;
             volumes.get(which).get().unmount(false);
-            volumes.get(which).set(VolumeOpener.open(context(disk, diskThreads), names.get(which)).orElseThrow());
+            volumes.get(which)
+                    .set(VolumeOpener.open(context(disk, diskThreads), names.get(which))
+                            .orElseThrow());
         }
         for (Thread reader : readers) reader.join();
         assertThat(failures).isEmpty();
@@ -156,7 +159,8 @@ class ConcurrencyTest {
         for (Thread writer : writers) writer.join();
         assertThat(failures).isEmpty();
         volume.unmount(true);
-        Volume again = VolumeOpener.open(context(RealDisk.create(), diskThreads), files("3")).orElseThrow();
+        Volume again = VolumeOpener.open(context(RealDisk.create(), diskThreads), files("3"))
+                .orElseThrow();
         assertThat(again.readOnly().isWritable()).isTrue();
         assertThat(again.numbers().files()).isEqualTo(3_000);
         for (int w = 0; w < 6; w++) {
@@ -172,8 +176,7 @@ class ConcurrencyTest {
     }
 
     private static byte[] content(VolumeFiles name, int key) {
-        return ("volume " + name.name() + " key " + key + " ").repeat(key)
-                .getBytes(StandardCharsets.UTF_8);
+        return ("volume " + name.name() + " key " + key + " ").repeat(key).getBytes(StandardCharsets.UTF_8);
     }
 
     private interface Work {

@@ -36,10 +36,12 @@ class CorruptIndexVacuumTest {
     private static final int[] FLIPS = {1, 2, 4, 8, 0x10, 0x20, 0x40, 0x80, 0xff};
     /** Number of rows after the old ones; more than are checked on open. */
     private static final int RECENT = 140;
+
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
 
     /** The content of each key. */
     private final Map<Long, Optional<byte[]>> contents = new TreeMap<>();
+
     private byte[] dat;
     private byte[] idx;
     private byte[] vif;
@@ -116,8 +118,12 @@ class CorruptIndexVacuumTest {
                     assertThat(VACUUM.commit(volume)).as(description).isInstanceOf(CommitResult.Committed.class);
                 } else {
                     stopped++;
-                    assertThat(result instanceof CompactResult.Unreadable || !writable).as("%s: %s", description, result).isTrue();
-                    assertThat(Volumes.bytes(disk, Volumes.FILES.dat())).as(description).isEqualTo(dat);
+                    assertThat(result instanceof CompactResult.Unreadable || !writable)
+                            .as("%s: %s", description, result)
+                            .isTrue();
+                    assertThat(Volumes.bytes(disk, Volumes.FILES.dat()))
+                            .as(description)
+                            .isEqualTo(dat);
                     assertThat(disk.list(Volumes.DATA)).as(description).containsExactly("7.dat", "7.idx", "7.vif");
                 }
                 volume.unmount(true);
@@ -127,7 +133,11 @@ class CorruptIndexVacuumTest {
                     // No other record has this key, so the key in the header may be the corrupt one.
                     ambiguous++;
                     assertThat(at % IndexRow.BYTES).as(description).isLessThan(Long.BYTES);
-                    assertIntactExcept(disk, ByteBuffer.wrap(idx).getLong(at / IndexRow.BYTES * IndexRow.BYTES), corrupt, description);
+                    assertIntactExcept(
+                            disk,
+                            ByteBuffer.wrap(idx).getLong(at / IndexRow.BYTES * IndexRow.BYTES),
+                            corrupt,
+                            description);
                 } else {
                     assertIntact(disk, description + ", fixed");
                 }
@@ -142,14 +152,20 @@ class CorruptIndexVacuumTest {
     }
 
     /** Checks that the corrupt row's file is either intact or unreadable, and that all other files are intact. */
-    private void assertIntactExcept(MemoryDisk disk, long key, IndexFix.Result.Corrupt corrupt, String description) throws IOException {
-        assertThat(corrupt.findings().messages()).as(description).singleElement().asString().contains("has key " + key + ", but the index");
+    private void assertIntactExcept(MemoryDisk disk, long key, IndexFix.Result.Corrupt corrupt, String description)
+            throws IOException {
+        assertThat(corrupt.findings().messages())
+                .as(description)
+                .singleElement()
+                .asString()
+                .contains("has key " + key + ", but the index");
         IndexFix.run(disk, Volumes.random(), Volumes.FILES, new IndexFix.Options(true, true), _ -> {});
         Volume volume = Volumes.open(disk);
         assertThat(volume.readOnly().reasons()).as(description).containsOnlyKeys(ReadOnlyCause.CORRUPT);
         for (var each : contents.entrySet()) {
             try {
-                assertThat(Volumes.get(volume, each.getKey()).map(ByteBuffer::wrap)).as("%s: key %x", description, each.getKey())
+                assertThat(Volumes.get(volume, each.getKey()).map(ByteBuffer::wrap))
+                        .as("%s: key %x", description, each.getKey())
                         .isEqualTo(each.getValue().map(ByteBuffer::wrap));
             } catch (CorruptRecordException detected) {
                 assertThat(each.getKey()).as(description).isEqualTo(key);
@@ -163,8 +179,12 @@ class CorruptIndexVacuumTest {
         assertThat(volume.readOnly().reasons()).as(description).isEmpty();
         for (var each : contents.entrySet()) {
             Optional<byte[]> found = Volumes.get(volume, each.getKey());
-            assertThat(found.isPresent()).as("%s: key %x", description, each.getKey()).isEqualTo(each.getValue().isPresent());
-            found.ifPresent(data -> assertThat(data).as("%s: key %x", description, each.getKey()).isEqualTo(each.getValue().get()));
+            assertThat(found.isPresent())
+                    .as("%s: key %x", description, each.getKey())
+                    .isEqualTo(each.getValue().isPresent());
+            found.ifPresent(data -> assertThat(data)
+                    .as("%s: key %x", description, each.getKey())
+                    .isEqualTo(each.getValue().get()));
         }
         volume.unmount(true);
     }
@@ -183,9 +203,11 @@ class CorruptIndexVacuumTest {
         MemoryDisk disk = disk(dat, hidden(6, 0x103), vif);
         Volume volume = Volumes.open(disk);
         assertThat(volume.readOnly().reasons()).isEmpty();
-        CompactResult.Unreadable hidden = (CompactResult.Unreadable) VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {});
+        CompactResult.Unreadable hidden =
+                (CompactResult.Unreadable) VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {});
         assertThat(hidden.keyBits()).isEqualTo(2);
-        assertThat(hidden.detail()).contains("/data/7.dat at offset " + offset, "record for key 2 ", "/data/7.idx", "weed fix");
+        assertThat(hidden.detail())
+                .contains("/data/7.dat at offset " + offset, "record for key 2 ", "/data/7.idx", "weed fix");
         volume.unmount(true);
         // The row for the delete of key 3 has a different key, so key 3 reappears; this must not become permanent.
         disk = disk(dat, hidden(7, 0x103), vif);
@@ -213,7 +235,8 @@ class CorruptIndexVacuumTest {
             int offset = 8 * ByteBuffer.wrap(idx).getInt(row * IndexRow.BYTES + 8);
             long key = ByteBuffer.wrap(idx).getLong(row * IndexRow.BYTES);
             ByteBuffer.wrap(dat).putInt(offset, cookie(key)).putInt(offset + 16, 0);
-            Arrays.fill(dat, offset + (int) version.recordBytes(0) - 4, offset + (int) version.recordBytes(0), (byte) 0);
+            Arrays.fill(
+                    dat, offset + (int) version.recordBytes(0) - 4, offset + (int) version.recordBytes(0), (byte) 0);
         }
         for (int row : new int[] {7, 9, 11}) {
             MemoryDisk disk = disk(dat, hidden(row, 0x103), vif);
@@ -221,7 +244,8 @@ class CorruptIndexVacuumTest {
             assertThat(volume.readOnly().reasons()).isEmpty();
             CompactResult result = VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {});
             assertThat(result).as("row %d", row).isInstanceOf(CompactResult.Unreadable.class);
-            assertThat(((CompactResult.Unreadable) result).keyBits()).isEqualTo(ByteBuffer.wrap(idx).getLong(row * IndexRow.BYTES));
+            assertThat(((CompactResult.Unreadable) result).keyBits())
+                    .isEqualTo(ByteBuffer.wrap(idx).getLong(row * IndexRow.BYTES));
         }
         MemoryDisk intact = disk(dat, idx, vif);
         vacuum(intact);
@@ -236,7 +260,8 @@ class CorruptIndexVacuumTest {
         MemoryDisk disk = disk(dat, hidden(6, 0x103), vif);
         Volume volume = Volumes.open(disk);
         List<Long> droppedKeys = new ArrayList<>();
-        CompactResult result = VACUUM.compact(volume, CompactOptions.DEFAULT.droppingUnreadable(), new DroppedKeyCollector(droppedKeys));
+        CompactResult result = VACUUM.compact(
+                volume, CompactOptions.DEFAULT.droppingUnreadable(), new DroppedKeyCollector(droppedKeys));
         assertThat(result).isInstanceOf(CompactResult.Compacted.class);
         assertThat(droppedKeys).containsExactly(2L);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
@@ -284,9 +309,12 @@ class CorruptIndexVacuumTest {
         Volume volume = Volumes.open(disk);
         assertThat(volume.readOnly().reasons()).containsOnlyKeys(ReadOnlyCause.CORRUPT);
         List<Long> droppedKeys = new ArrayList<>();
-        CompactResult result = VACUUM.compact(volume, CompactOptions.DEFAULT.droppingUnreadable(), new DroppedKeyCollector(droppedKeys));
-        assertThat(result).isInstanceOfSatisfying(CompactResult.Compacted.class,
-                compacted -> assertThat(compacted.dropped()).isOne());
+        CompactResult result = VACUUM.compact(
+                volume, CompactOptions.DEFAULT.droppingUnreadable(), new DroppedKeyCollector(droppedKeys));
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        CompactResult.Compacted.class,
+                        compacted -> assertThat(compacted.dropped()).isOne());
         assertThat(droppedKeys).containsExactly(0x7777L);
         assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
         volume.unmount(true);
@@ -322,7 +350,8 @@ class CorruptIndexVacuumTest {
         writeVolume(RecordVersion.V3, 600);
         byte[] bad = idx.clone();
         // Key 5 is deleted; its row points to a dead record for key 2.
-        ByteBuffer.wrap(bad).putInt(11 * IndexRow.BYTES + 8, ByteBuffer.wrap(idx).getInt(IndexRow.BYTES + 8));
+        ByteBuffer.wrap(bad)
+                .putInt(11 * IndexRow.BYTES + 8, ByteBuffer.wrap(idx).getInt(IndexRow.BYTES + 8));
         MemoryDisk disk = disk(dat, bad, vif);
         Volumes.open(disk).unmount(true);
         assertThat(Volumes.bytes(disk, Volumes.FILES.idx())).isEqualTo(bad);
@@ -338,7 +367,8 @@ class CorruptIndexVacuumTest {
         IndexFix.run(disk, Volumes.random(), Volumes.FILES, new IndexFix.Options(false, false), _ -> {});
         byte[] live = Volumes.bytes(disk, Volumes.FILES.idx());
         List<ByteBuffer> rows = new ArrayList<>();
-        for (int at = 0; at < live.length; at += IndexRow.BYTES) rows.add(ByteBuffer.wrap(live, at, IndexRow.BYTES).slice());
+        for (int at = 0; at < live.length; at += IndexRow.BYTES)
+            rows.add(ByteBuffer.wrap(live, at, IndexRow.BYTES).slice());
         rows.sort(Comparator.comparingLong(row -> row.getLong(0)));
         ByteBuffer sorted = ByteBuffer.allocate(live.length);
         rows.forEach(sorted::put);
@@ -346,7 +376,8 @@ class CorruptIndexVacuumTest {
         vacuum(disk);
         assertIntact(disk, "sorted by key");
         // The records are back in their original order.
-        assertThat(Arrays.copyOfRange(Volumes.bytes(disk, Volumes.FILES.idx()), 0, 8)).isNotEqualTo(Arrays.copyOf(sorted.array(), 8));
+        assertThat(Arrays.copyOfRange(Volumes.bytes(disk, Volumes.FILES.idx()), 0, 8))
+                .isNotEqualTo(Arrays.copyOf(sorted.array(), 8));
     }
 
     private static void vacuum(MemoryDisk disk) throws IOException {

@@ -38,10 +38,12 @@ class CorruptKeyTest {
     private static final int KEYS = 6;
     /** Exceeds the number of rows that are checked against their records on open. */
     private static final int RECENT = 140;
+
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
 
     /** The content of each key. */
     private final Map<Long, Optional<byte[]>> contents = new TreeMap<>();
+
     private byte[] dat;
     private byte[] idx;
     private byte[] vif;
@@ -119,9 +121,14 @@ class CorruptKeyTest {
             disk = disk(bad, idx);
             IndexFix.Result fixed = fix(disk, false);
             if (affectsLiveFile) {
-                assertThat(fixed).as(description).isInstanceOfSatisfying(IndexFix.Result.Corrupt.class, result ->
-                        assertThat(result.findings().messages()).as(description)
-                                .anyMatch(message -> message.contains("at offset " + offset(row)) && message.contains("key " + key)));
+                assertThat(fixed)
+                        .as(description)
+                        .isInstanceOfSatisfying(
+                                IndexFix.Result.Corrupt.class,
+                                result -> assertThat(result.findings().messages())
+                                        .as(description)
+                                        .anyMatch(message -> message.contains("at offset " + offset(row))
+                                                && message.contains("key " + key)));
             }
             fix(disk, true);
             check(disk, lost, description + ", fixed");
@@ -132,7 +139,8 @@ class CorruptKeyTest {
             // An all-zero row, as left by a power loss, makes the server rebuild the index.
             disk = disk(bad, Arrays.copyOf(idx, idx.length + IndexRow.BYTES));
             Volume volume = Volumes.open(disk);
-            if (affectsLiveFile) assertThat(volume.readOnly().reasons()).as(description).containsOnlyKeys(ReadOnlyCause.CORRUPT);
+            if (affectsLiveFile)
+                assertThat(volume.readOnly().reasons()).as(description).containsOnlyKeys(ReadOnlyCause.CORRUPT);
             volume.unmount(false);
             check(disk, lost, description + ", rebuilt");
         });
@@ -162,7 +170,8 @@ class CorruptKeyTest {
     }
 
     private static IndexFix.Result fix(MemoryDisk disk, boolean ignoreCorruption) throws IOException {
-        return IndexFix.run(disk, Volumes.random(), Volumes.FILES, new IndexFix.Options(true, ignoreCorruption), _ -> {});
+        return IndexFix.run(
+                disk, Volumes.random(), Volumes.FILES, new IndexFix.Options(true, ignoreCorruption), _ -> {});
     }
 
     private int lastRow(long key) {
@@ -185,7 +194,9 @@ class CorruptKeyTest {
         });
         contents(volume, lost, description);
         if (lost.isPresent()) {
-            assertThatThrownBy(() -> Volumes.get(volume, lost.get())).as(description).isInstanceOf(CorruptRecordException.class);
+            assertThatThrownBy(() -> Volumes.get(volume, lost.get()))
+                    .as(description)
+                    .isInstanceOf(CorruptRecordException.class);
         }
         volume.unmount(false);
     }
@@ -194,8 +205,12 @@ class CorruptKeyTest {
         for (var each : contents.entrySet()) {
             if (except.equals(Optional.of(each.getKey()))) continue;
             Optional<byte[]> found = Volumes.get(volume, each.getKey());
-            assertThat(found.isPresent()).as("%s: key %x", description, each.getKey()).isEqualTo(each.getValue().isPresent());
-            found.ifPresent(data -> assertThat(data).as("%s: key %x", description, each.getKey()).isEqualTo(each.getValue().get()));
+            assertThat(found.isPresent())
+                    .as("%s: key %x", description, each.getKey())
+                    .isEqualTo(each.getValue().isPresent());
+            found.ifPresent(data -> assertThat(data)
+                    .as("%s: key %x", description, each.getKey())
+                    .isEqualTo(each.getValue().get()));
         }
     }
 
@@ -221,7 +236,8 @@ class CorruptKeyTest {
         volume = Volumes.open(disk);
         assertThat(volume.readOnly().reasons()).as(description).isEmpty();
         contents(volume, lost, description);
-        if (lost.isPresent()) assertThat(Volumes.get(volume, lost.get())).as(description).isEmpty();
+        if (lost.isPresent())
+            assertThat(Volumes.get(volume, lost.get())).as(description).isEmpty();
         volume.unmount(true);
     }
 

@@ -45,7 +45,9 @@ class CorruptionReasonTest {
         String reason = volume.readOnly().writeRejection().orElseThrow();
         assertThat(Volumes.put(volume, 99, 1, new byte[] {1})).isEqualTo(new AppendResult.ReadOnly(reason));
         volume.unmount(false);
-        assertThat(Volumes.bytes(disk, Volumes.FILES.dat())).as("nothing is truncated").isEqualTo(bad);
+        assertThat(Volumes.bytes(disk, Volumes.FILES.dat()))
+                .as("nothing is truncated")
+                .isEqualTo(bad);
         return reason;
     }
 
@@ -65,10 +67,20 @@ class CorruptionReasonTest {
         for (int row = 0; row < 5; row++) {
             int offset = offsetOf(row);
             String key = Integer.toHexString(0x1a + row);
-            assertThat(reasonAfter(offset + KEY_OFFSET + 7, 0x40)).as("row %d", row)
-                    .contains("/data/7.dat", "/data/7.idx", "the record at offset " + offset + " has key", "the index has key " + key + ";");
-            assertThat(reasonAfter(offset + BODY_BYTES_OFFSET + 3, 1)).as("row %d", row)
-                    .contains("/data/7.dat", "/data/7.idx", "the record at offset " + offset + " has key " + key, "the index has key " + key);
+            assertThat(reasonAfter(offset + KEY_OFFSET + 7, 0x40))
+                    .as("row %d", row)
+                    .contains(
+                            "/data/7.dat",
+                            "/data/7.idx",
+                            "the record at offset " + offset + " has key",
+                            "the index has key " + key + ";");
+            assertThat(reasonAfter(offset + BODY_BYTES_OFFSET + 3, 1))
+                    .as("row %d", row)
+                    .contains(
+                            "/data/7.dat",
+                            "/data/7.idx",
+                            "the record at offset " + offset + " has key " + key,
+                            "the index has key " + key);
         }
     }
 }

@@ -39,6 +39,7 @@ class CorruptionTest {
 
     /** The successive contents of each key. */
     private final Map<Long, List<Optional<byte[]>>> histories = new TreeMap<>();
+
     private byte[] dat;
     private byte[] idx;
     private byte[] vif;
@@ -148,14 +149,18 @@ class CorruptionTest {
                 Set<Long> wrong = new TreeSet<>();
                 for (long key : histories.keySet()) {
                     try {
-                        if (!same(allowed(opened, key, "old row"), histories.get(key).getLast())) wrong.add(key);
+                        if (!same(
+                                allowed(opened, key, "old row"),
+                                histories.get(key).getLast())) wrong.add(key);
                     } catch (CorruptRecordException detected) {
                         wrong.add(key);
                     }
                 }
                 // The row's original key, and the key that it now contains.
                 long named = ByteBuffer.wrap(bad).getLong(5 * IndexRow.BYTES);
-                assertThat(Set.of(6L, named == 6 ? 0 : named)).as("byte %d ^ %d", at, flip).containsAll(wrong);
+                assertThat(Set.of(6L, named == 6 ? 0 : named))
+                        .as("byte %d ^ %d", at, flip)
+                        .containsAll(wrong);
                 opened.unmount(false);
                 corrupt.delete(Volumes.FILES.idx());
                 assertContents(Volumes.open(corrupt), "rebuilt", 0);
@@ -176,15 +181,20 @@ class CorruptionTest {
             return;
         }
         assertContents(volume, description, maxFailedReads);
-        volume.readOnly().writeRejection().ifPresent(reason -> assertThat(reason).as(description).contains("/data/7."));
+        volume.readOnly()
+                .writeRejection()
+                .ifPresent(reason -> assertThat(reason).as(description).contains("/data/7."));
         if (volume.readOnly().isWritable()) {
-            assertThat(Volumes.put(volume, NEW_KEY, 1, bytes("new"))).as(description).isInstanceOf(AppendResult.Stored.class);
+            assertThat(Volumes.put(volume, NEW_KEY, 1, bytes("new")))
+                    .as(description)
+                    .isInstanceOf(AppendResult.Stored.class);
         }
         CompactResult compacted = VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {});
         if (compacted instanceof CompactResult.Compacted) {
             assertThat(VACUUM.commit(volume)).as(description).isInstanceOf(CommitResult.Committed.class);
         } else {
-            boolean detected = compacted instanceof CompactResult.Unreadable || !volume.readOnly().isWritable();
+            boolean detected = compacted instanceof CompactResult.Unreadable
+                    || !volume.readOnly().isWritable();
             assertThat(detected).as("%s: %s", description, compacted).isTrue();
         }
         assertContents(volume, description + ", vacuumed", maxFailedReads);
@@ -194,7 +204,8 @@ class CorruptionTest {
         assertContents(volume, description + ", reopened", maxFailedReads);
         if (writable) assertThat(Volumes.get(volume, NEW_KEY)).as(description).hasValue(bytes("new"));
         volume.unmount(false);
-        for (Path path : disk.snapshot().keySet()) assertThat(path.toString()).as(description).startsWith("/data/7.");
+        for (Path path : disk.snapshot().keySet())
+            assertThat(path.toString()).as(description).startsWith("/data/7.");
     }
 
     private void assertContents(Volume volume, String description, int maxFailedReads) throws IOException {
@@ -202,7 +213,8 @@ class CorruptionTest {
         for (var each : histories.entrySet()) {
             try {
                 Optional<byte[]> found = allowed(volume, each.getKey(), description);
-                assertThat(same(found, each.getValue().getLast())).as("%s: key %d does not have its latest content", description, each.getKey())
+                assertThat(same(found, each.getValue().getLast()))
+                        .as("%s: key %d does not have its latest content", description, each.getKey())
                         .isTrue();
             } catch (CorruptRecordException detected) {
                 assertThat(detected.getMessage()).as(description).contains("/data/7.dat at ");
@@ -216,7 +228,8 @@ class CorruptionTest {
     private Optional<byte[]> allowed(Volume volume, long key, String description) throws IOException {
         Optional<byte[]> found = Volumes.get(volume, key);
         if (found.isPresent()) {
-            assertThat(histories.get(key)).as("%s: key %d is %s", description, key, new String(found.get(), StandardCharsets.UTF_8))
+            assertThat(histories.get(key))
+                    .as("%s: key %d is %s", description, key, new String(found.get(), StandardCharsets.UTF_8))
                     .anyMatch(version -> same(version, found));
         }
         return found;

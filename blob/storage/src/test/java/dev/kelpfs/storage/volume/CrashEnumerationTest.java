@@ -11,8 +11,8 @@ import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.faulty.PowerLossChoices;
 import dev.kelpfs.disk.faulty.PowerLossEnumerator;
 import dev.kelpfs.disk.memory.MemoryDisk;
-import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeRemoval;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RecordVersion;
@@ -90,13 +90,15 @@ class CrashEnumerationTest {
     /** Runs the steps that copy and rename files one at a time, so that every possible loss can be tried. */
     @Test
     void survivesAnyPowerLossInVacuumOrIndexRebuild() throws IOException {
-        List<Step> changes = List.of(new Step.Store(1, new byte[] {1, 2, 3, 4}, false, Durability.PROCESS_DEATH),
+        List<Step> changes = List.of(
+                new Step.Store(1, new byte[] {1, 2, 3, 4}, false, Durability.PROCESS_DEATH),
                 new Step.Store(3, new byte[] {1, 2, 3, 4}, false, Durability.PROCESS_DEATH),
                 new Step.Delete(2, Durability.PROCESS_DEATH));
         List<Step> steps = new ArrayList<>(List.of(new Step.LoseIndex(), new Step.Vacuum(List.of())));
         for (Step change : changes) steps.add(new Step.Vacuum(List.of(change)));
         for (RecordVersion version : RecordVersion.values()) {
-            for (Step step : steps) everyLoss(new CrashScript(version, Volumes.FILES, List.of(step)), false, Integer.MAX_VALUE);
+            for (Step step : steps)
+                everyLoss(new CrashScript(version, Volumes.FILES, List.of(step)), false, Integer.MAX_VALUE);
         }
         VolumeFiles separateIndex = new VolumeFiles(Volumes.FILES.name(), Volumes.DATA, Path.of("/index"));
         for (Step step : steps.subList(0, 3)) {
@@ -109,7 +111,8 @@ class CrashEnumerationTest {
         int calls = CrashRun.of(script, FaultPlan.NONE).calls.size();
         for (int crash = 1; crash <= calls + 1; crash++) {
             CrashRun run = CrashRun.of(script, FaultPlan.crashAt(crash, 9));
-            PowerLossEnumerator losses = atEveryByte ? PowerLossEnumerator.tearingAtEveryByte() : new PowerLossEnumerator();
+            PowerLossEnumerator losses =
+                    atEveryByte ? PowerLossEnumerator.tearingAtEveryByte() : new PowerLossEnumerator();
             int number = 0;
             do {
                 powerLoss(run, losses, "crash in call " + crash + " of " + calls + ", loss " + number);
@@ -139,14 +142,16 @@ class CrashEnumerationTest {
                 }
                 for (int i = 0; i < 8; i++) {
                     String description = "crash " + crash + " during recovery, loss " + i + " of " + state;
-                    if (powerLoss) run.checkPowerLoss(repairing.afterPowerLoss(PowerLossChoices.random(random)), description);
+                    if (powerLoss)
+                        run.checkPowerLoss(repairing.afterPowerLoss(PowerLossChoices.random(random)), description);
                     else run.checkProcessDeath(repairing.afterProcessDeath(), description);
                     states.incrementAndGet();
                     if (!powerLoss) break;
                 }
                 if (!repairing.hasCrashed()) break;
             }
-            assertThat(Arrays.copyOf(dat, 8)).isEqualTo(Arrays.copyOf(Volumes.bytes(left, script.files().dat()), 8));
+            assertThat(Arrays.copyOf(dat, 8))
+                    .isEqualTo(Arrays.copyOf(Volumes.bytes(left, script.files().dat()), 8));
         });
         assertStateCount("after a crash during recovery", done, 1_500, 20_000);
     }
@@ -199,7 +204,8 @@ class CrashEnumerationTest {
     void completesOrRollsBackInterruptedCreateAndDelete() {
         long done = SeededRounds.run("creation and removal", 20, seed -> {
             for (int crash = 1; ; crash++) {
-                FaultyDisk disk = new FaultyDisk(Volumes.disk(), FaultPlan.crashAt(crash, seed.random().nextInt(12)));
+                FaultyDisk disk = new FaultyDisk(
+                        Volumes.disk(), FaultPlan.crashAt(crash, seed.random().nextInt(12)));
                 try {
                     Volume created = Volumes.create(disk);
                     created.append(Volumes.draft(1, 1, new byte[] {1, 2, 3}), Durability.POWER_LOSS);
@@ -219,13 +225,16 @@ class CrashEnumerationTest {
                     VolumeRemoval.removeAll(left, Volumes.FILES);
                     Volume again = Volumes.create(left);
                     assertThat(Volumes.get(again, 1)).as(description).isEmpty();
-                    assertThat(Volumes.put(again, 2, 1, new byte[] {4})).as(description).isInstanceOf(AppendResult.Stored.class);
+                    assertThat(Volumes.put(again, 2, 1, new byte[] {4}))
+                            .as(description)
+                            .isInstanceOf(AppendResult.Stored.class);
                     again.unmount(true);
                     states.incrementAndGet();
                 } while (losses.next() && ++number < MAX_LOSSES);
                 // Creating the volume again without removing it first must also succeed.
                 MemoryDisk left = disk.afterPowerLoss(PowerLossChoices.random(seed.random()));
-                VolumeOpener.create(Volumes.context(left), Volumes.FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0).unmount(true);
+                VolumeOpener.create(Volumes.context(left), Volumes.FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0)
+                        .unmount(true);
                 if (!disk.hasCrashed()) return;
             }
         });
@@ -252,19 +261,24 @@ class CrashEnumerationTest {
     private void powerLoss(CrashRun run, PowerLossChoices losses, String description) throws IOException {
         MemoryDisk left = run.disk.afterPowerLoss(losses);
         byte[] dat = Volumes.bytes(left, run.script.files().dat());
-        byte[] idx = left.exists(run.script.files().idx()) ? Volumes.bytes(left, run.script.files().idx()) : new byte[0];
+        byte[] idx = left.exists(run.script.files().idx())
+                ? Volumes.bytes(left, run.script.files().idx())
+                : new byte[0];
         try {
             run.checkPowerLoss(left, description);
         } catch (AssertionError | IOException failed) {
             HexFormat hex = HexFormat.of();
-            throw new AssertionError(description + " left " + left.snapshot().keySet() + " " + hex.formatHex(dat) + " and "
-                    + hex.formatHex(idx) + " of " + run.script, failed);
+            throw new AssertionError(
+                    description + " left " + left.snapshot().keySet() + " " + hex.formatHex(dat) + " and "
+                            + hex.formatHex(idx) + " of " + run.script,
+                    failed);
         }
         states.incrementAndGet();
     }
 
     private void assertStateCount(String description, long rounds, long defaultRounds, long minStates) {
         System.out.println(states + " states " + description + ", all valid");
-        if (rounds >= defaultRounds / 10) assertThat(states.get()).isGreaterThanOrEqualTo(minStates * rounds / defaultRounds / 2);
+        if (rounds >= defaultRounds / 10)
+            assertThat(states.get()).isGreaterThanOrEqualTo(minStates * rounds / defaultRounds / 2);
     }
 }

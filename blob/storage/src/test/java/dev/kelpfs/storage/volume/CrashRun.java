@@ -39,7 +39,8 @@ final class CrashRun {
         int durable;
 
         KeyHistory(long key) {
-            versions.add(key > CrashScript.INITIAL_KEYS ? Optional.empty() : Optional.of(CrashScript.initialContent(key)));
+            versions.add(
+                    key > CrashScript.INITIAL_KEYS ? Optional.empty() : Optional.of(CrashScript.initialContent(key)));
         }
     }
 
@@ -47,6 +48,7 @@ final class CrashRun {
     final FaultyDisk disk;
     /** The disk calls, in order. */
     final List<DiskCall> calls = new ArrayList<>();
+
     private final Map<Long, KeyHistory> histories = new TreeMap<>();
     private boolean syncsIgnored;
     private Volume volume;
@@ -74,10 +76,12 @@ final class CrashRun {
 
     private void execute(Step step) throws IOException {
         switch (step) {
-            case Step.Store(long key, byte[] data, boolean raw, Durability durability) -> store(key, data, raw, durability);
+            case Step.Store(long key, byte[] data, boolean raw, Durability durability) ->
+                store(key, data, raw, durability);
             case Step.Delete(long key, Durability durability) -> delete(key, durability);
             case Step.Vacuum(List<Step> changes) -> {
-                assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
+                assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {}))
+                        .isInstanceOf(CompactResult.Compacted.class);
                 for (Step change : changes) execute(change);
                 assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
                 synced();
@@ -100,8 +104,10 @@ final class CrashRun {
         KeyHistory history = histories.get(key);
         history.versions.add(Optional.of(data));
         NeedleDraft draft = Volumes.draft(key, 1, data);
-        assertThat(raw ? volume.append(Volumes.key(key), Volumes.raw(script.version(), draft), durability)
-                : volume.append(draft, durability))
+        assertThat(
+                        raw
+                                ? volume.append(Volumes.key(key), Volumes.raw(script.version(), draft), durability)
+                                : volume.append(draft, durability))
                 .isInstanceOfAny(AppendResult.Stored.class, AppendResult.Unchanged.class);
         acknowledged(history, durability);
     }
@@ -147,7 +153,9 @@ final class CrashRun {
         check(opened, description, true);
         boolean writable = opened.readOnly().isWritable();
         if (writable) {
-            assertThat(Volumes.put(opened, 99, 1, new byte[] {1})).as(description).isInstanceOf(AppendResult.Stored.class);
+            assertThat(Volumes.put(opened, 99, 1, new byte[] {1}))
+                    .as(description)
+                    .isInstanceOf(AppendResult.Stored.class);
         }
         opened.unmount(false);
         opened = Volumes.open(left, script.files());
@@ -163,7 +171,8 @@ final class CrashRun {
         for (var each : histories.entrySet()) {
             KeyHistory history = each.getValue();
             int oldestAllowed = syncsIgnored ? 0 : powerLoss ? history.durable : history.acknowledged;
-            List<Optional<byte[]>> allowed = new ArrayList<>(history.versions.subList(oldestAllowed, history.versions.size()));
+            List<Optional<byte[]>> allowed =
+                    new ArrayList<>(history.versions.subList(oldestAllowed, history.versions.size()));
             // In that case older content can be lost too: a vacuum may have replaced it with files that never reached
             // the device.
             if (syncsIgnored) allowed.add(Optional.empty());
@@ -172,13 +181,17 @@ final class CrashRun {
                 found = Volumes.get(opened, each.getKey());
             } catch (IOException corrupt) {
                 // Allowed for unsynced data: the corruption is reported, and wrong bytes are never returned.
-                assertThat(powerLoss && allowed.size() > 1).as("%s: key %d: %s", description, each.getKey(), corrupt).isTrue();
+                assertThat(powerLoss && allowed.size() > 1)
+                        .as("%s: key %d: %s", description, each.getKey(), corrupt)
+                        .isTrue();
                 continue;
             }
-            boolean valid = allowed.stream().anyMatch(version -> version.isPresent() == found.isPresent()
-                    && (version.isEmpty() || Arrays.equals(version.get(), found.get())));
+            boolean valid = allowed.stream()
+                    .anyMatch(version -> version.isPresent() == found.isPresent()
+                            && (version.isEmpty() || Arrays.equals(version.get(), found.get())));
             // Check first, because building the message dominates the run time.
-            if (!valid) throw new AssertionError(description + ": key " + each.getKey() + " is " + found.map(Arrays::toString));
+            if (!valid)
+                throw new AssertionError(description + ": key " + each.getKey() + " is " + found.map(Arrays::toString));
         }
     }
 }

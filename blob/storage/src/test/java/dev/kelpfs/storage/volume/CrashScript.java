@@ -63,16 +63,18 @@ record CrashScript(RecordVersion version, VolumeFiles files, List<Step> steps) {
      * @param changesOnly whether to generate only writes and deletes
      */
     static CrashScript generate(SplittableRandom random, int count, boolean changesOnly) {
-        RecordVersion version = RecordVersion.of(Math.min(3, random.nextInt(1, 6))).orElseThrow();
+        RecordVersion version =
+                RecordVersion.of(Math.min(3, random.nextInt(1, 6))).orElseThrow();
         Path index = random.nextInt(4) == 0 ? Path.of("/index") : Volumes.DATA;
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            steps.add(switch (changesOnly ? 9 : random.nextInt(10)) {
-                case 0, 1 -> new Step.Vacuum(changes(random, random.nextInt(3)));
-                case 2 -> new Step.Reopen(random.nextBoolean());
-                case 3 -> new Step.LoseIndex();
-                default -> change(random);
-            });
+            steps.add(
+                    switch (changesOnly ? 9 : random.nextInt(10)) {
+                        case 0, 1 -> new Step.Vacuum(changes(random, random.nextInt(3)));
+                        case 2 -> new Step.Reopen(random.nextBoolean());
+                        case 3 -> new Step.LoseIndex();
+                        default -> change(random);
+                    });
         }
         return new CrashScript(version, new VolumeFiles(Volumes.FILES.name(), Volumes.DATA, index), List.copyOf(steps));
     }

@@ -30,7 +30,8 @@ class DataHashScanTest {
         assertThat(volume.digest().dataHash()).isEmpty();
         AtomicInteger pauses = new AtomicInteger();
         scan(volume, new ByteRateLimiter(1, nanos::get, nanos::addAndGet, () -> {
-            if (pauses.incrementAndGet() == FILES / 2) scan(volume, new ByteRateLimiter(0, nanos::get, nanos::addAndGet, () -> { }));
+            if (pauses.incrementAndGet() == FILES / 2)
+                scan(volume, new ByteRateLimiter(0, nanos::get, nanos::addAndGet, () -> {}));
         }));
         assertThat(pauses).hasValueGreaterThan(FILES / 2);
         assertThat(volume.digest().dataHash()).isEqualTo(expected);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.disk.memory.MemoryDisk;
-import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.Superblock;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.needle.CorruptRecordException;
@@ -66,7 +66,8 @@ class DataTruncationTest {
             // The content of the padding does not matter.
             long end = offset + version.recordBytes(bodyBytes) - version.paddingBytes(Math.max(0, bodyBytes));
             extents.put(key, new Extent(offset, end, bodyBytes != IndexEntry.DELETED_BODY_BYTES));
-            expectedReasons.add("at " + offset + ": the record for key " + Long.toHexString(key) + " extends past the end of the file");
+            expectedReasons.add("at " + offset + ": the record for key " + Long.toHexString(key)
+                    + " extends past the end of the file");
         }
     }
 
@@ -103,12 +104,17 @@ class DataTruncationTest {
             assertThat(reason).as(description).startsWith("/data/7.dat at ");
             assertThat(expectedReasons).as(description).anyMatch(reason::endsWith);
             assertContents(volume, description, length);
-            assertThat(Volumes.put(volume, 99, 1, bytes("new"))).as(description).isInstanceOf(AppendResult.ReadOnly.class);
-            assertThat(volume.delete(Volumes.key(1), Optional.empty(), Durability.PROCESS_DEATH)).as(description)
+            assertThat(Volumes.put(volume, 99, 1, bytes("new")))
+                    .as(description)
+                    .isInstanceOf(AppendResult.ReadOnly.class);
+            assertThat(volume.delete(Volumes.key(1), Optional.empty(), Durability.PROCESS_DEATH))
+                    .as(description)
                     .isInstanceOf(DeleteResult.ReadOnly.class);
-            assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})).as(description)
+            assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {}))
+                    .as(description)
                     .isInstanceOf(CompactResult.Rejected.class);
-            assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.includingMarkedReadOnly(), _ -> {})).as(description)
+            assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT.includingMarkedReadOnly(), _ -> {}))
+                    .as(description)
                     .isNotInstanceOf(CompactResult.Compacted.class);
             assertContents(volume, description + ", not vacuumed", length);
             volume.unmount(true);
@@ -129,9 +135,14 @@ class DataTruncationTest {
             Volume volume = Volumes.open(disk);
             CompactOptions dropping = CompactOptions.DEFAULT.droppingUnreadable();
             int cut = length;
-            long lostFiles = extents.values().stream().filter(extent -> extent.live() && extent.end() > cut).count();
-            assertThat(VACUUM.compact(volume, dropping, _ -> {})).as(description).isInstanceOfSatisfying(
-                    CompactResult.Compacted.class, done -> assertThat(done.dropped()).isEqualTo(lostFiles));
+            long lostFiles = extents.values().stream()
+                    .filter(extent -> extent.live() && extent.end() > cut)
+                    .count();
+            assertThat(VACUUM.compact(volume, dropping, _ -> {}))
+                    .as(description)
+                    .isInstanceOfSatisfying(
+                            CompactResult.Compacted.class,
+                            done -> assertThat(done.dropped()).isEqualTo(lostFiles));
             assertThat(VACUUM.commit(volume)).as(description).isInstanceOf(CommitResult.Committed.class);
             volume.unmount(true);
             volume = Volumes.open(disk);
@@ -154,7 +165,8 @@ class DataTruncationTest {
             Volume volume = Volumes.open(disk);
             assertThat(volume.readOnly().reasons()).as(description).isEmpty();
             assertContents(volume, description, length);
-            assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})).as(description)
+            assertThat(VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {}))
+                    .as(description)
                     .isInstanceOf(CompactResult.Compacted.class);
             assertThat(VACUUM.commit(volume)).as(description).isInstanceOf(CommitResult.Committed.class);
             assertContents(volume, description + ", vacuumed", length);
@@ -168,8 +180,10 @@ class DataTruncationTest {
         writeVolume(version);
         for (int length = 0; length < Superblock.BYTES; length++) {
             MemoryDisk disk = truncateTo(length);
-            assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(VolumeRejectedException.class)
-                    .hasMessageContaining("/data/7.dat").hasMessageContaining("too short for a superblock");
+            assertThatThrownBy(() -> Volumes.open(disk))
+                    .isInstanceOf(VolumeRejectedException.class)
+                    .hasMessageContaining("/data/7.dat")
+                    .hasMessageContaining("too short for a superblock");
             assertThat(Volumes.bytes(disk, Volumes.FILES.dat())).hasSize(length);
             assertThat(Volumes.bytes(disk, Volumes.FILES.idx())).isEqualTo(idx);
         }
@@ -190,8 +204,11 @@ class DataTruncationTest {
             Extent extent = extents.get(key);
             String message = description + ", key " + key;
             if (extent.live() && extent.end() > length) {
-                assertThatThrownBy(() -> Volumes.get(volume, key)).as(message).isInstanceOf(CorruptRecordException.class)
-                        .hasMessageContaining("/data/7.dat at " + extent.offset()).hasMessageContaining("unexpected end of file");
+                assertThatThrownBy(() -> Volumes.get(volume, key))
+                        .as(message)
+                        .isInstanceOf(CorruptRecordException.class)
+                        .hasMessageContaining("/data/7.dat at " + extent.offset())
+                        .hasMessageContaining("unexpected end of file");
             } else {
                 assertSame(Volumes.get(volume, key), newest.get(key), message);
             }

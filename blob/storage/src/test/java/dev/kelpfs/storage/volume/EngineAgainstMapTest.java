@@ -3,7 +3,6 @@ package dev.kelpfs.storage.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.VolumeDigest;
-import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.disk.faulty.DiskCall;
 import dev.kelpfs.disk.faulty.Fault;
@@ -60,7 +59,8 @@ class EngineAgainstMapTest {
     @Test
     void matchesMapModel() {
         long done = SeededRounds.run("engine against a map", SEQUENCES, seed -> new Run(seed.random()).execute());
-        System.out.println(faults + " failed calls, " + fullDisks + " disk-full errors, " + permanentFailures + " volumes turned read-only, " + vacuums + " vacuums");
+        System.out.println(faults + " failed calls, " + fullDisks + " disk-full errors, " + permanentFailures
+                + " volumes turned read-only, " + vacuums + " vacuums");
         if (done < SEQUENCES / 10) return;
         assertThat(faults.get()).isGreaterThan(done);
         assertThat(fullDisks.get()).isGreaterThan(done / 10);
@@ -83,6 +83,7 @@ class EngineAgainstMapTest {
         private final Set<Long> forgotten = new HashSet<>();
         /** The alternative content that a key may have after a failed call. */
         private final Map<Long, Optional<Value>> alternatives = new TreeMap<>();
+
         private boolean faulty;
         private boolean faultOccurred;
         private Volume volume;
@@ -90,7 +91,8 @@ class EngineAgainstMapTest {
         Run(SplittableRandom random) throws IOException {
             this.random = random;
             small = random.nextInt(6) == 0;
-            MemoryDisk memory = new MemoryDisk(InstantSource.fixed(Volumes.NOW), small ? random.nextInt(1_000, 6_000) : 1L << 26);
+            MemoryDisk memory =
+                    new MemoryDisk(InstantSource.fixed(Volumes.NOW), small ? random.nextInt(1_000, 6_000) : 1L << 26);
             memory.createDirectories(Volumes.DATA);
             Path index = random.nextInt(4) == 0 ? Path.of("/index") : Volumes.DATA;
             memory.createDirectories(index);
@@ -105,7 +107,8 @@ class EngineAgainstMapTest {
             if (!faulty || call.kind() == DiskCall.Kind.READ || random.nextInt(3) > 0) return Fault.NONE;
             faultOccurred = true;
             faults.incrementAndGet();
-            IOException failure = random.nextInt(4) == 0 ? new DiskFullException(call.path()) : new IOException("planned");
+            IOException failure =
+                    random.nextInt(4) == 0 ? new DiskFullException(call.path()) : new IOException("planned");
             return new Fault.Fail(failure, random.nextInt((int) call.bytes() + 1));
         }
 
@@ -129,7 +132,8 @@ class EngineAgainstMapTest {
             checkAll();
             reopen();
             checkAll();
-            if (!small && random.nextInt(4) == 0) assertThat(scrubbed().details()).isEmpty();
+            if (!small && random.nextInt(4) == 0)
+                assertThat(scrubbed().details()).isEmpty();
             volume.unmount(false);
         }
 
@@ -157,13 +161,15 @@ class EngineAgainstMapTest {
             long key = random.nextLong(1, KEYS + 1);
             int cookie = random.nextInt(2);
             byte[] data = new byte[random.nextInt(8) == 0 ? 0 : random.nextInt(1, 300)];
-            if (random.nextInt(5) > 0) random.nextBytes(data); // Otherwise all zeros, which may match the stored content.
+            if (random.nextInt(5) > 0)
+                random.nextBytes(data); // Otherwise all zeros, which may match the stored content.
             boolean inline = random.nextBoolean();
             Value before = model.get(key);
             Value after = new Value(cookie, data);
             AppendResult result;
             try {
-                result = inline ? volume.tryAppend(Volumes.draft(key, cookie, data))
+                result = inline
+                        ? volume.tryAppend(Volumes.draft(key, cookie, data))
                         : volume.append(Volumes.draft(key, cookie, data), durability());
             } catch (IOException planned) {
                 assertThat(faultOccurred).as("%s", planned).isTrue();
@@ -185,11 +191,12 @@ class EngineAgainstMapTest {
                     assertThat(before.data()).isEqualTo(data);
                     assertThat(before.cookie()).isEqualTo(cookie);
                 }
-                case AppendResult.WrongCookie _ -> assertThat(wrongCookie || maybeForgotten).isTrue();
+                case AppendResult.WrongCookie _ ->
+                    assertThat(wrongCookie || maybeForgotten).isTrue();
                 case AppendResult.DiskFull _ -> recordDiskFull();
                 case AppendResult.ReadOnly _ -> assertThat(small).isTrue();
                 case AppendResult.VolumeFull _, AppendResult.Busy _, AppendResult.Unmounted _ ->
-                        throw new AssertionError("unexpected " + result);
+                    throw new AssertionError("unexpected " + result);
             }
         }
 
@@ -215,7 +222,8 @@ class EngineAgainstMapTest {
                     cookies.put(key, after.cookie());
                     forgotten.remove(key);
                 }
-                case AppendResult.Unchanged _ -> assertThat(model.get(key)).usingRecursiveComparison().isEqualTo(after);
+                case AppendResult.Unchanged _ ->
+                    assertThat(model.get(key)).usingRecursiveComparison().isEqualTo(after);
                 case AppendResult.DiskFull _ -> recordDiskFull();
                 case AppendResult.ReadOnly _ -> assertThat(small).isTrue();
                 case AppendResult other -> throw new AssertionError("unexpected " + other);
@@ -249,7 +257,8 @@ class EngineAgainstMapTest {
                     model.remove(key);
                 }
                 case DeleteResult.NotFound _ -> assertThat(before).isNull();
-                case DeleteResult.WrongCookie _ -> assertThat(cookie).isPresent().isNotEqualTo(Optional.of(before.cookie()));
+                case DeleteResult.WrongCookie _ ->
+                    assertThat(cookie).isPresent().isNotEqualTo(Optional.of(before.cookie()));
                 case DeleteResult.DiskFull _ -> recordDiskFull();
                 case DeleteResult.ReadOnly _ -> assertThat(small).isTrue();
                 case DeleteResult.Busy _, DeleteResult.Unmounted _ -> throw new AssertionError("unexpected " + result);
@@ -259,7 +268,7 @@ class EngineAgainstMapTest {
         private void vacuum() throws IOException {
             try {
                 switch (VACUUM.compact(volume, CompactOptions.DEFAULT, _ -> {})) {
-                    case CompactResult.Compacted _ -> { }
+                    case CompactResult.Compacted _ -> {}
                     case CompactResult.NoSpace _ -> recordDiskFull();
                     case CompactResult.Rejected _ -> assertThat(small).isTrue();
                     case CompactResult other -> throw new AssertionError("unexpected " + other);
@@ -305,12 +314,15 @@ class EngineAgainstMapTest {
         /** Checks the data hash: replicas with the same data must have the same hash, regardless of their history. */
         private void checkDataHash() throws IOException {
             if (!alternatives.isEmpty()) return;
-            if (random.nextInt(8) == 0) assertThat(DataHashScan.complete(volume, UNLIMITED)).isTrue();
+            if (random.nextInt(8) == 0)
+                assertThat(DataHashScan.complete(volume, UNLIMITED)).isTrue();
             OptionalLong known = volume.digest().dataHash();
             if (known.isEmpty()) return;
             long expected = 0;
             for (Map.Entry<Long, Value> file : model.entrySet()) {
-                expected ^= VolumeDigest.ofFile(file.getKey(), NeedleChecksum.of(ByteBuffer.wrap(file.getValue().data())));
+                expected ^= VolumeDigest.ofFile(
+                        file.getKey(),
+                        NeedleChecksum.of(ByteBuffer.wrap(file.getValue().data())));
             }
             if (known.getAsLong() != expected) throw new AssertionError("wrong data hash for keys " + model.keySet());
             dataHashes.incrementAndGet();
@@ -329,11 +341,14 @@ class EngineAgainstMapTest {
                 return;
             }
             // Check first, because building the message dominates the run time.
-            if (!matches(found, model.get(key))) throw new AssertionError("key " + key + " is " + found.map(Arrays::toString));
+            if (!matches(found, model.get(key)))
+                throw new AssertionError("key " + key + " is " + found.map(Arrays::toString));
         }
 
         private static boolean matches(Optional<byte[]> found, @Nullable Value expected) {
-            return expected == null ? found.isEmpty() : found.isPresent() && Objects.deepEquals(found.get(), expected.data());
+            return expected == null
+                    ? found.isEmpty()
+                    : found.isPresent() && Objects.deepEquals(found.get(), expected.data());
         }
     }
 }

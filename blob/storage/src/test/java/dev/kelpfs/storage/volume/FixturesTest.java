@@ -42,11 +42,17 @@ import tools.jackson.databind.json.JsonMapper;
 class FixturesTest {
     private static final String ROOT = "/fixtures/storage/";
     private static final JsonNode EXPECTED = new JsonMapper().readTree(resource("expected.json"));
-    private static final Set<String> DELETED_AFTER_ENCODING = Set.of("29,02126199f0bd", "29,021c2efb5693", "29,023361c53315");
+    private static final Set<String> DELETED_AFTER_ENCODING =
+            Set.of("29,02126199f0bd", "29,021c2efb5693", "29,023361c53315");
 
     @ParameterizedTest
-    @CsvSource({"plain,plain_12,plain", "legacy,legacy_12,plain", "ttl,ttl_18,ttl", "vacuumed,vacuumed_23,vacuumed",
-        "before-coding,coded_29,coded"})
+    @CsvSource({
+        "plain,plain_12,plain",
+        "legacy,legacy_12,plain",
+        "ttl,ttl_18,ttl",
+        "vacuumed,vacuumed_23,vacuumed",
+        "before-coding,coded_29,coded"
+    })
     void readsEveryFile(String set, String base, String responses) throws Exception {
         MemoryDisk disk = load(set, base);
         byte[] datBefore = Volumes.bytes(disk, Volumes.files(base).dat());
@@ -69,7 +75,8 @@ class FixturesTest {
         FindResult found = volume.find(id.key());
         if (file.get("status").asInt() == 404) {
             // Some files were deleted only after the volume was erasure-coded; their contents are not listed.
-            boolean deletedLater = DELETED_AFTER_ENCODING.contains(file.get("fid").asString());
+            boolean deletedLater =
+                    DELETED_AFTER_ENCODING.contains(file.get("fid").asString());
             assertThat(found instanceof FindResult.Hit).as(description).isEqualTo(deletedLater);
             return;
         }
@@ -81,7 +88,8 @@ class FixturesTest {
             if (data.length > 0) assertThat(metadata.cookie()).as(description).isEqualTo(id.cookie());
             if (metadata.isManifest() && !file.has("path")) return; // Its chunks are listed as separate files.
             String etag = file.get("headers").get("Etag").asString();
-            if (!metadata.isManifest()) assertThat("\"" + metadata.etag() + "\"").as(description).isEqualTo(etag);
+            if (!metadata.isManifest())
+                assertThat("\"" + metadata.etag() + "\"").as(description).isEqualTo(etag);
             if (metadata.isCompressed()) data = new GZIPInputStream(new ByteArrayInputStream(data)).readAllBytes();
             assertThat(data).as(description).hasSize(file.get("size").asInt());
             assertThat(md5(data)).as(description).isEqualTo(file.get("md5").asString());
@@ -116,15 +124,19 @@ class FixturesTest {
         VolumeContext context = new VolumeContext(
                 copy, () -> Instant.ofEpochSecond(0, nanos.get()), Runnable::run, new SplittableRandom(1));
         Superblock superblock = Superblock.decode(ByteBuffer.wrap(dat), files.dat());
-        Volume volume =
-                VolumeOpener.create(context, files, superblock.placement(), superblock.ttl(), 0);
+        Volume volume = VolumeOpener.create(context, files, superblock.placement(), superblock.ttl(), 0);
         if (superblock.revision() != 0) {
             volume.unmount(true);
             Volumes.write(copy, files.dat(), Arrays.copyOf(dat, Superblock.BYTES));
             volume = VolumeOpener.open(context, files).orElseThrow();
         }
         for (int row = 0; row < idx.length; row += IndexRow.BYTES) {
-            replay(volume, nanos, dat, IndexRow.keyBits(ByteBuffer.wrap(idx), row), IndexRow.entry(ByteBuffer.wrap(idx), row));
+            replay(
+                    volume,
+                    nanos,
+                    dat,
+                    IndexRow.keyBits(ByteBuffer.wrap(idx), row),
+                    IndexRow.entry(ByteBuffer.wrap(idx), row));
         }
         volume.unmount(true);
         byte[] written = Volumes.bytes(copy, files.dat());
@@ -139,12 +151,18 @@ class FixturesTest {
         assertThat(Volumes.bytes(copy, files.idx())).isEqualTo(idx);
     }
 
-    private static void replay(Volume volume, AtomicLong nanos, byte[] dat, long keyBits, long entry) throws IOException {
+    private static void replay(Volume volume, AtomicLong nanos, byte[] dat, long keyBits, long entry)
+            throws IOException {
         int offset = (int) IndexEntry.offset(entry);
         int bodyBytes = Math.max(0, IndexEntry.bodyBytes(entry));
         byte[] bytes = Arrays.copyOfRange(dat, offset, offset + (int) RecordVersion.V3.recordBytes(bodyBytes));
         NeedleRecord record = NeedleRecord.parse(
-                ByteBuffer.wrap(bytes), RecordVersion.V3, keyBits, bodyBytes, volume.files().dat(), offset);
+                ByteBuffer.wrap(bytes),
+                RecordVersion.V3,
+                keyBits,
+                bodyBytes,
+                volume.files().dat(),
+                offset);
         NeedleMetadata metadata = record.metadata();
         nanos.set(metadata.appendEpochNanos());
         if (IndexEntry.bodyBytes(entry) == IndexEntry.DELETED_BODY_BYTES) {
@@ -158,11 +176,14 @@ class FixturesTest {
     private static NeedleDraft draft(NeedleRecord record) {
         NeedleMetadata metadata = record.metadata();
         NeedleDraft.Builder draft = NeedleDraft.of(metadata.key(), metadata.cookie())
-                .data(record.data()).compressed(metadata.isCompressed()).manifest(metadata.isManifest())
+                .data(record.data())
+                .compressed(metadata.isCompressed())
+                .manifest(metadata.isManifest())
                 .ttl(metadata.ttl());
         if ((metadata.flags() & NeedleFlags.NAME) != 0) draft.name(metadata.name());
         if ((metadata.flags() & NeedleFlags.MIME) != 0) draft.mime(metadata.mime());
-        if ((metadata.flags() & NeedleFlags.LAST_MODIFIED) != 0) draft.lastModified(metadata.lastModifiedEpochSeconds());
+        if ((metadata.flags() & NeedleFlags.LAST_MODIFIED) != 0)
+            draft.lastModified(metadata.lastModifiedEpochSeconds());
         if ((metadata.flags() & NeedleFlags.PAIRS) != 0) {
             byte[] pairs = new byte[metadata.pairs().remaining()];
             metadata.pairs().get(pairs);
@@ -180,10 +201,14 @@ class FixturesTest {
         VolumeContext context = Volumes.context(copy);
         Ttl wanted = Ttl.parse(ttl == null ? "" : ttl);
         VolumeOpener.create(context, files, ReplicaPlacement.SINGLE, wanted, 0).unmount(true);
-        long expireAt = wanted.isNone() ? 0 : Volumes.NOW.getEpochSecond() + wanted.duration().toSeconds();
+        long expireAt = wanted.isNone()
+                ? 0
+                : Volumes.NOW.getEpochSecond() + wanted.duration().toSeconds();
         String original = new String(resource(set + "/" + base + ".vif"), StandardCharsets.UTF_8)
-                .replaceAll(":  ", ": ").replaceAll("1889998143", Long.toString(expireAt));
-        assertThat(new String(Volumes.bytes(copy, files.vif()), StandardCharsets.UTF_8)).isEqualTo(original);
+                .replaceAll(":  ", ": ")
+                .replaceAll("1889998143", Long.toString(expireAt));
+        assertThat(new String(Volumes.bytes(copy, files.vif()), StandardCharsets.UTF_8))
+                .isEqualTo(original);
     }
 
     @Test

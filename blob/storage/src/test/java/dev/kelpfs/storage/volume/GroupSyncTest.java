@@ -156,7 +156,8 @@ class GroupSyncTest {
      * Returns whether the thread is waiting for a sync; a thread still waiting for the lock has not requested one yet.
      */
     private static boolean isAwaitingSync(Thread thread) {
-        return Arrays.stream(thread.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("awaitUninterruptibly"));
+        return Arrays.stream(thread.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("awaitUninterruptibly"));
     }
 
     private static Thread waiter(GroupSync commit) {
@@ -183,9 +184,12 @@ class GroupSyncTest {
     @Test
     void syncsOnCallerThreadWhenExecutorRejects() throws Exception {
         file.firstSyncReleased.countDown();
-        GroupSync commit = new GroupSync(file, _ -> {
-            throw new RejectedExecutionException("full");
-        }, FROZEN_CLOCK);
+        GroupSync commit = new GroupSync(
+                file,
+                _ -> {
+                    throw new RejectedExecutionException("full");
+                },
+                FROZEN_CLOCK);
         commit.await();
         commit.await();
         assertThat(file.syncs).hasValue(2);

@@ -83,7 +83,8 @@ class IndexCachesTest {
         VolumeFiles files = files(indexDirectory);
         writeVolume(files);
         byte[] idx = Volumes.bytes(disk, files.idx());
-        idx[3] ^= 1; // Give a row a key that its record does not have, and an offset that is not contiguous with its neighbors.
+        // Give a row a key that its record does not have, and an offset that is not contiguous with its neighbors.
+        idx[3] ^= 1;
         idx[11] ^= 3;
         for (byte[] bad : new byte[][] {new byte[0], new byte[idx.length], idx}) {
             Volumes.write(disk, files.idx(), bad);
@@ -103,7 +104,8 @@ class IndexCachesTest {
     void fixRemovesCaches(String indexDirectory) throws IOException {
         VolumeFiles files = files(indexDirectory);
         writeVolume(files);
-        IndexFix.Result result = IndexFix.run(disk, Volumes.random(), files, new IndexFix.Options(true, false), _ -> {});
+        IndexFix.Result result =
+                IndexFix.run(disk, Volumes.random(), files, new IndexFix.Options(true, false), _ -> {});
         assertThat(result).isInstanceOf(IndexFix.Result.Rebuilt.class);
         assertCaches(files, false);
         assertContents(files);

@@ -91,9 +91,12 @@ class IndexFixTest {
     void rejectsVolumeWithInterruptedVacuum() throws IOException {
         volume(false);
         Volumes.write(disk, Volumes.FILES.compactionCommit(), new byte[0]);
-        assertThatThrownBy(() -> fix(ALL)).isInstanceOf(VolumeRejectedException.class).hasMessageContaining(".cpc");
+        assertThatThrownBy(() -> fix(ALL))
+                .isInstanceOf(VolumeRejectedException.class)
+                .hasMessageContaining(".cpc");
         assertThatThrownBy(() -> VolumeScan.open(disk, Volumes.random(), Volumes.FILES))
-                .isInstanceOf(VolumeRejectedException.class).hasMessageContaining(".cpc");
+                .isInstanceOf(VolumeRejectedException.class)
+                .hasMessageContaining(".cpc");
     }
 
     @Test

@@ -100,7 +100,8 @@ class LargeWriteCrashTest {
         try {
             run.checkPowerLoss(left, description);
         } catch (AssertionError | IOException failed) {
-            throw new AssertionError(description + ", left rows " + HexFormat.of().formatHex(idx) + " for " + run.script, failed);
+            throw new AssertionError(
+                    description + ", left rows " + HexFormat.of().formatHex(idx) + " for " + run.script, failed);
         }
         states.incrementAndGet();
     }
@@ -125,8 +126,11 @@ class LargeWriteCrashTest {
                 torn[at] = 0;
                 Volumes.write(disk, Volumes.FILES.idx(), torn);
                 Volume opened = Volumes.open(disk);
-                assertThat(opened.readOnly().reasons()).as("row %d, %d", row, lastByte).isEmpty();
-                for (long key = 1; key <= 3; key++) assertThat(Volumes.get(opened, key)).hasValue(data);
+                assertThat(opened.readOnly().reasons())
+                        .as("row %d, %d", row, lastByte)
+                        .isEmpty();
+                for (long key = 1; key <= 3; key++)
+                    assertThat(Volumes.get(opened, key)).hasValue(data);
                 opened.unmount(true);
                 assertThat(Volumes.bytes(disk, Volumes.FILES.idx())).isEqualTo(idx);
             }
@@ -190,16 +194,19 @@ class LargeWriteCrashTest {
             writeWithTornOldRows(disk, version);
             Volume volume = Volumes.open(disk);
             CompactOptions options = dropping ? CompactOptions.DEFAULT.droppingUnreadable() : CompactOptions.DEFAULT;
-            assertThat(VACUUM.compact(volume, options, _ -> {})).isInstanceOfSatisfying(CompactResult.Compacted.class, done -> {
-                assertThat(done.copied()).isEqualTo(200);
-                assertThat(done.dropped()).isZero();
-            });
+            assertThat(VACUUM.compact(volume, options, _ -> {}))
+                    .isInstanceOfSatisfying(CompactResult.Compacted.class, done -> {
+                        assertThat(done.copied()).isEqualTo(200);
+                        assertThat(done.dropped()).isZero();
+                    });
             assertThat(VACUUM.commit(volume)).isInstanceOf(CommitResult.Committed.class);
             volume.unmount(true);
             byte[] idx = Volumes.bytes(disk, Volumes.FILES.idx());
-            for (int row = 0; row < 4; row++) assertThat(idx[(row + 1) * IndexRow.BYTES - 1]).isEqualTo((byte) 3);
+            for (int row = 0; row < 4; row++)
+                assertThat(idx[(row + 1) * IndexRow.BYTES - 1]).isEqualTo((byte) 3);
             volume = Volumes.open(disk);
-            for (long key = 1; key <= 4; key++) assertThat(Volumes.get(volume, key)).hasValue(oldContent(version, key));
+            for (long key = 1; key <= 4; key++)
+                assertThat(Volumes.get(volume, key)).hasValue(oldContent(version, key));
         }
     }
 
@@ -232,7 +239,9 @@ class LargeWriteCrashTest {
                     assertAllPresent(starting.afterPowerLoss(losses), left.length + " bytes, crash " + crash);
                 } while (losses.next());
                 for (int i = 0; i < 20; i++) {
-                    assertAllPresent(starting.afterPowerLoss(PowerLossChoices.random(random)), left.length + " bytes, crash " + crash);
+                    assertAllPresent(
+                            starting.afterPowerLoss(PowerLossChoices.random(random)),
+                            left.length + " bytes, crash " + crash);
                 }
                 if (!starting.hasCrashed()) break;
             }
@@ -245,7 +254,9 @@ class LargeWriteCrashTest {
         Volume volume = Volumes.open(left);
         assertThat(volume.readOnly().reasons()).as(description).isEmpty();
         for (int key = 1; key <= KEY_COUNT; key++) {
-            assertThat(Volumes.get(volume, key)).as("%s, key %d", description, key).hasValue(new byte[] {1, 2, 3, 4, (byte) key});
+            assertThat(Volumes.get(volume, key))
+                    .as("%s, key %d", description, key)
+                    .hasValue(new byte[] {1, 2, 3, 4, (byte) key});
         }
         volume.unmount(false);
         states.incrementAndGet();
@@ -253,6 +264,7 @@ class LargeWriteCrashTest {
 
     private void assertStateCount(String description, long rounds, long defaultRounds, long minStates) {
         System.out.println(states + " states " + description + ", all valid");
-        if (rounds >= defaultRounds / 10) assertThat(states.get()).isGreaterThanOrEqualTo(minStates * rounds / defaultRounds / 2);
+        if (rounds >= defaultRounds / 10)
+            assertThat(states.get()).isGreaterThanOrEqualTo(minStates * rounds / defaultRounds / 2);
     }
 }

@@ -47,7 +47,8 @@ class LeadingRowsTest {
         ByteBuffer bad = ByteBuffer.wrap(whole.clone());
         for (int row = 0; row < rows; row++) bad.putLong(0).putInt(0).putInt(bodyBytes);
         Volumes.write(disk, FILES.idx(), bad.array());
-        assertThatThrownBy(() -> VolumeScan.open(disk, Volumes.random(), FILES)).isInstanceOf(VolumeRejectedException.class)
+        assertThatThrownBy(() -> VolumeScan.open(disk, Volumes.random(), FILES))
+                .isInstanceOf(VolumeRejectedException.class)
                 .hasMessageContaining("weed fix");
         assertAllPresent();
         assertThat(Volumes.bytes(disk, FILES.idx())).isEqualTo(whole);
@@ -69,7 +70,11 @@ class LeadingRowsTest {
     @Test
     void acceptsVolumeWithOnlyMarkerlessDeletions() throws IOException {
         Volumes.create(disk).unmount(true);
-        byte[] row = ByteBuffer.allocate(IndexRow.BYTES).putLong(5).putInt(0).putInt(-1).array();
+        byte[] row = ByteBuffer.allocate(IndexRow.BYTES)
+                .putLong(5)
+                .putInt(0)
+                .putInt(-1)
+                .array();
         Volumes.write(disk, FILES.idx(), row);
         Volume volume = Volumes.open(disk);
         assertThat(volume.readOnly().reasons()).isEmpty();

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 class MinDurabilityTest {
     private static final InstantSource CLOCK = InstantSource.fixed(Instant.ofEpochSecond(1_700_000_000));
     private static final Path DATA = Path.of("/data");
-    private static final VolumeFiles FILES = new VolumeFiles(VolumeName.parse("3").orElseThrow(), DATA, DATA);
+    private static final VolumeFiles FILES =
+            new VolumeFiles(VolumeName.parse("3").orElseThrow(), DATA, DATA);
 
     /** Only synced changes survive. */
     private static final PowerLossChoices ALL_LOST = new PowerLossChoices() {
@@ -47,8 +48,11 @@ class MinDurabilityTest {
     @Test
     void acknowledgedWritesSurvivePowerLossWithMinDurability() throws Exception {
         FaultyDisk disk = disk();
-        Volume volume = VolumeOpener.create(context(disk, Durability.POWER_LOSS), FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0);
-        assertThat(volume.tryAppend(draft(1))).as("an inline append cannot wait for a sync").isEqualTo(AppendResult.Busy.INSTANCE);
+        Volume volume =
+                VolumeOpener.create(context(disk, Durability.POWER_LOSS), FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0);
+        assertThat(volume.tryAppend(draft(1)))
+                .as("an inline append cannot wait for a sync")
+                .isEqualTo(AppendResult.Busy.INSTANCE);
         assertThat(volume.append(draft(1), Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
         assertThat(volume.append(draft(2), Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
         assertThat(volume.tryDelete(new NeedleKey(2), Optional.empty())).isEqualTo(DeleteResult.Busy.INSTANCE);
@@ -63,11 +67,12 @@ class MinDurabilityTest {
     @Test
     void unsyncedWritesAreLostWithoutMinDurability() throws Exception {
         FaultyDisk disk = disk();
-        Volume volume =
-                VolumeOpener.create(context(disk, Durability.PROCESS_DEATH), FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0);
+        Volume volume = VolumeOpener.create(
+                context(disk, Durability.PROCESS_DEATH), FILES, ReplicaPlacement.SINGLE, Ttl.NONE, 0);
         assertThat(volume.append(draft(1), Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
         assertThat(open(disk.afterPowerLoss(ALL_LOST)).find(new NeedleKey(1)))
-                .as("otherwise the test above proves nothing").isNotInstanceOf(FindResult.Hit.class);
+                .as("otherwise the test above proves nothing")
+                .isNotInstanceOf(FindResult.Hit.class);
     }
 
     private static FaultyDisk disk() throws Exception {
@@ -85,6 +90,8 @@ class MinDurabilityTest {
     }
 
     private static NeedleDraft draft(long key) {
-        return NeedleDraft.of(new NeedleKey(key), new Cookie(7)).data(ByteBuffer.wrap(new byte[100])).build();
+        return NeedleDraft.of(new NeedleKey(key), new Cookie(7))
+                .data(ByteBuffer.wrap(new byte[100]))
+                .build();
     }
 }

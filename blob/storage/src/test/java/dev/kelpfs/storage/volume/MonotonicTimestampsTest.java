@@ -31,10 +31,12 @@ class MonotonicTimestampsTest {
     private final AtomicLong seconds = new AtomicLong(START_SECONDS);
     /** File modification times do not help here, because this disk's clock is frozen. */
     private final MemoryDisk disk = Volumes.disk();
+
     private Volume volume;
 
     private VolumeContext context(MemoryDisk where) {
-        return new VolumeContext(where, () -> Instant.ofEpochSecond(seconds.get()), Runnable::run, new SplittableRandom(1));
+        return new VolumeContext(
+                where, () -> Instant.ofEpochSecond(seconds.get()), Runnable::run, new SplittableRandom(1));
     }
 
     private void create() throws IOException {
@@ -78,7 +80,8 @@ class MonotonicTimestampsTest {
         put(3, 50);
         List<Long> times = times(disk);
         assertThat(times).hasSize(3).isSorted().doesNotHaveDuplicates();
-        try (AppendedRecords later = volume.records().appendedAfter(times.get(1)).orElseThrow()) {
+        try (AppendedRecords later =
+                volume.records().appendedAfter(times.get(1)).orElseThrow()) {
             List<Object> keys = new ArrayList<>();
             later.forEach(record -> keys.add(record.key()));
             assertThat(keys).containsExactly(Volumes.key(3));
@@ -97,9 +100,14 @@ class MonotonicTimestampsTest {
                     case 0 -> fresh.vacuum();
                     case 1 -> fresh.reopen();
                     case 2 -> fresh.vacuumWithChanges(random);
-                    case 3 -> fresh.volume.delete(Volumes.key(random.nextInt(1, 8)), Optional.empty(), Durability.PROCESS_DEATH);
-                    case 4 -> fresh.volume.append(Volumes.key(2), Volumes.raw(RecordVersion.V3, Volumes.draft(
-                            2, 1, new byte[] {(byte) step})), Durability.PROCESS_DEATH);
+                    case 3 ->
+                        fresh.volume.delete(
+                                Volumes.key(random.nextInt(1, 8)), Optional.empty(), Durability.PROCESS_DEATH);
+                    case 4 ->
+                        fresh.volume.append(
+                                Volumes.key(2),
+                                Volumes.raw(RecordVersion.V3, Volumes.draft(2, 1, new byte[] {(byte) step})),
+                                Durability.PROCESS_DEATH);
                     default -> Volumes.put(fresh.volume, random.nextInt(1, 8), 1, new byte[random.nextInt(3)]);
                 }
                 assertThat(times(fresh.disk)).isSorted().doesNotHaveDuplicates();
@@ -130,7 +138,9 @@ class MonotonicTimestampsTest {
         ByteBuffer sorted = ByteBuffer.allocate(dat.length).put(dat, 0, 8);
         int first = dat.length - second;
         sorted.put(dat, second, first).put(dat, 8, second - 8).putShort(4, (short) 1);
-        ByteBuffer rows = ByteBuffer.allocate(idx.length).put(idx, IndexRow.BYTES, IndexRow.BYTES).putInt(8, 1);
+        ByteBuffer rows = ByteBuffer.allocate(idx.length)
+                .put(idx, IndexRow.BYTES, IndexRow.BYTES)
+                .putInt(8, 1);
         rows.put(idx, 0, IndexRow.BYTES).putInt(IndexRow.BYTES + 8, (8 + first) / 8);
         seconds.set(START_SECONDS + 100);
         MemoryDisk sortedDisk = new MemoryDisk(() -> Instant.ofEpochSecond(seconds.get()), 1 << 20);

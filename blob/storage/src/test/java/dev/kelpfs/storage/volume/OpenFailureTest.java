@@ -81,7 +81,9 @@ class OpenFailureTest {
             } catch (IOException planned) {
                 failed++;
             }
-            assertThat(failing.open).as("open files after %d successful reads", reads).isZero();
+            assertThat(failing.open)
+                    .as("open files after %d successful reads", reads)
+                    .isZero();
             if (failing.readsLeft >= 0) break;
         }
         assertThat(failed).isGreaterThan(8);
@@ -103,7 +105,8 @@ class OpenFailureTest {
         long left = idx.length * 9L / 10;
         Path other = Volumes.DATA.resolve("other");
         Volumes.write(small, other, new byte[(int) (small.space(Volumes.DATA).freeBytes() - left)]);
-        assertThatThrownBy(() -> Volumes.open(small)).isInstanceOf(VolumeRejectedException.class)
+        assertThatThrownBy(() -> Volumes.open(small))
+                .isInstanceOf(VolumeRejectedException.class)
                 .hasMessageContainingAll("/data/7.idx", "free up space", "restart", "mount");
         assertThat(small.space(Volumes.DATA).freeBytes()).isEqualTo(left);
         small.delete(other);

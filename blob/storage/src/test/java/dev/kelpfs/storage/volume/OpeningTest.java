@@ -14,10 +14,10 @@ import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.faulty.PowerLossEnumerator;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.files.VolumeInfoFile;
+import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.files.VolumeRemoval;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
@@ -137,7 +137,8 @@ class OpeningTest {
         byte[] superblock = Volumes.bytes(disk, FILES.dat());
         superblock[6] = 1;
         Volumes.write(disk, FILES.dat(), superblock);
-        assertThat(Volumes.open(disk).readOnly().reasons().get(ReadOnlyCause.CORRUPT)).contains("declares 256 extra bytes");
+        assertThat(Volumes.open(disk).readOnly().reasons().get(ReadOnlyCause.CORRUPT))
+                .contains("declares 256 extra bytes");
     }
 
     @ParameterizedTest
@@ -176,8 +177,10 @@ class OpeningTest {
             large.putLong(small.getLong()).putInt(small.getInt()).put((byte) 0).putInt(small.getInt());
         }
         Volumes.write(disk, FILES.idx(), large.array());
-        assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(VolumeRejectedException.class)
-                .hasMessageContaining("7.idx").hasMessageContaining("5-byte offsets (large-disk build)");
+        assertThatThrownBy(() -> Volumes.open(disk))
+                .isInstanceOf(VolumeRejectedException.class)
+                .hasMessageContaining("7.idx")
+                .hasMessageContaining("5-byte offsets (large-disk build)");
         assertThat(Volumes.bytes(disk, FILES.idx())).isEqualTo(large.array());
     }
 
@@ -204,7 +207,8 @@ class OpeningTest {
         volume = Volumes.open(small);
         assertThat(volume.readOnly().reasons()).isEmpty();
         assertThat(Volumes.bytes(small, FILES.dat())).isEqualTo(whole);
-        assertThat(Volumes.bytes(small, FILES.truncatedTail(whole.length))).isEqualTo(Arrays.copyOfRange(torn, whole.length, torn.length));
+        assertThat(Volumes.bytes(small, FILES.truncatedTail(whole.length)))
+                .isEqualTo(Arrays.copyOfRange(torn, whole.length, torn.length));
     }
 
     @Test
@@ -243,7 +247,9 @@ class OpeningTest {
         do {
             MemoryDisk left = faulty.afterPowerLoss(losses);
             assertThat(Volumes.bytes(left, FILES.dat())).isEqualTo(whole);
-            assertThat(Volumes.bytes(left, FILES.truncatedTail(whole.length))).hasSize(40).containsOnly(7);
+            assertThat(Volumes.bytes(left, FILES.truncatedTail(whole.length)))
+                    .hasSize(40)
+                    .containsOnly(7);
         } while (losses.next());
     }
 
@@ -252,12 +258,15 @@ class OpeningTest {
         Disk real = RealDisk.create();
         VolumeFiles files = new VolumeFiles(FILES.name(), directory, directory);
         VolumeContext context = Volumes.context(real);
-        VolumeOpener.create(context, files, ReplicaPlacement.SINGLE, Ttl.NONE, 0).unmount(true);
+        VolumeOpener.create(context, files, ReplicaPlacement.SINGLE, Ttl.NONE, 0)
+                .unmount(true);
         // One record at the end of a sparse file.
         long at = IndexEntry.OFFSET_LIMIT_BYTES - RecordVersion.UNIT_BYTES;
-        ByteBuffer[] record = new RecordEncoder(RecordVersion.V3).encode(Volumes.draft(1, 1, HELLO), Volumes.cookie(1), 1);
+        ByteBuffer[] record =
+                new RecordEncoder(RecordVersion.V3).encode(Volumes.draft(1, 1, HELLO), Volumes.cookie(1), 1);
         int bodyBytes = Volumes.draft(1, 1, HELLO).bodyBytes(RecordVersion.V3);
-        try (DiskFile dat = real.open(files.dat(), Open.READ_WRITE); DiskFile idx = real.open(files.idx(), Open.READ_WRITE)) {
+        try (DiskFile dat = real.open(files.dat(), Open.READ_WRITE);
+                DiskFile idx = real.open(files.idx(), Open.READ_WRITE)) {
             dat.write(record, at);
             ByteBuffer row = ByteBuffer.allocate(IndexRow.BYTES);
             IndexRow.encode(row, 1, IndexEntry.of(at, bodyBytes));

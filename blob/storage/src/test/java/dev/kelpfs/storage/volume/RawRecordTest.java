@@ -29,8 +29,14 @@ class RawRecordTest {
     private final MemoryDisk targetDisk = Volumes.disk();
 
     private static NeedleDraft draft(long key, int cookie, byte[] data) {
-        return NeedleDraft.of(Volumes.key(key), Volumes.cookie(cookie)).data(ByteBuffer.wrap(data)).name("a.txt").mime("text/plain")
-                .pairs("{\"Color\":\"red\"}".getBytes(StandardCharsets.UTF_8)).lastModified(1_600_000_000).ttl(Ttl.parse("3w")).build();
+        return NeedleDraft.of(Volumes.key(key), Volumes.cookie(cookie))
+                .data(ByteBuffer.wrap(data))
+                .name("a.txt")
+                .mime("text/plain")
+                .pairs("{\"Color\":\"red\"}".getBytes(StandardCharsets.UTF_8))
+                .lastModified(1_600_000_000)
+                .ttl(Ttl.parse("3w"))
+                .build();
     }
 
     /** Stores a file in one volume and returns its record. */
@@ -38,7 +44,8 @@ class RawRecordTest {
         Volumes.createFiles(sourceDisk, version);
         Volume volume = Volumes.open(sourceDisk);
         assertThat(volume.append(draft, Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
-        RawRecord record = volume.records().recordAt(8, draft.bodyBytes(version)).orElseThrow();
+        RawRecord record =
+                volume.records().recordAt(8, draft.bodyBytes(version)).orElseThrow();
         volume.unmount(true);
         assertThat(volume.records().recordAt(8, draft.bodyBytes(version))).isEmpty();
         return record;
@@ -56,7 +63,9 @@ class RawRecordTest {
         Volumes.createFiles(targetDisk, RecordVersion.V3);
         Volume volume = Volumes.open(targetDisk);
         volume.append(draft(5, 7, newer), Durability.PROCESS_DEATH);
-        assertThat(volume.records().restore(Volumes.key(5), old)).as("a client write won the race").isEmpty();
+        assertThat(volume.records().restore(Volumes.key(5), old))
+                .as("a client write won the race")
+                .isEmpty();
         assertThat(Volumes.get(volume, 5)).hasValue(newer);
         volume.unmount(false);
     }
@@ -79,7 +88,11 @@ class RawRecordTest {
         assertThat(volume.readOnly().reasons()).isEmpty();
         assertThat(Volumes.get(volume, 5)).hasValue(HELLO);
         byte[] all = Volumes.bytes(targetDisk, Volumes.FILES.dat());
-        ByteBuffer stored = ByteBuffer.wrap(all, all.length - record.bytes().remaining(), record.bytes().remaining()).slice();
+        ByteBuffer stored = ByteBuffer.wrap(
+                        all,
+                        all.length - record.bytes().remaining(),
+                        record.bytes().remaining())
+                .slice();
         ByteBuffer sent = ByteBuffer.allocate(record.bytes().remaining()).put(record.bytes());
         if (version == RecordVersion.V3) {
             int timeAt = 16 + record.bodyBytes() + 4;
@@ -146,7 +159,9 @@ class RawRecordTest {
             assertThat(Volumes.get(opened, 5)).hasValue(HELLO);
             repaired++;
         }
-        assertThat(repaired).as("opening detects a corrupt header, but not corruption in checksummed data").isEqualTo(2);
+        assertThat(repaired)
+                .as("opening detects a corrupt header, but not corruption in checksummed data")
+                .isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -174,7 +189,9 @@ class RawRecordTest {
         assertThatThrownBy(() -> check(new byte[15], body)).hasMessageContaining("too short: got 15 bytes");
         for (int length = 0; length < 16 + body + 12; length++) {
             byte[] cut = Arrays.copyOf(bytes, length);
-            assertThatThrownBy(() -> check(cut, body)).as("truncated to %d", length).isInstanceOf(CorruptRecordException.class);
+            assertThatThrownBy(() -> check(cut, body))
+                    .as("truncated to %d", length)
+                    .isInstanceOf(CorruptRecordException.class);
         }
         for (int at = 20; at < 20 + HELLO.length; at++) {
             byte[] corrupt = bytes.clone();
@@ -200,14 +217,26 @@ class RawRecordTest {
         int body = Volumes.draft(5, 7, HELLO).bodyBytes(RecordVersion.V3);
         long deletionAt = volume.numbers().datBytes();
         volume.delete(Volumes.key(5), Optional.of(Volumes.cookie(7)), Durability.PROCESS_DEATH);
-        assertThat(volume.records().recordAt(8, body).orElseThrow().metadata().key()).isEqualTo(Volumes.key(5));
+        assertThat(volume.records().recordAt(8, body).orElseThrow().metadata().key())
+                .isEqualTo(Volumes.key(5));
         RawRecord deletion = volume.records().recordAt(deletionAt, -1).orElseThrow();
         assertThat(deletion.metadata().cookie()).isEqualTo(Volumes.cookie(7));
         assertThat(deletion.metadata().appendEpochNanos()).isPositive();
-        long[][] wrong = {{0, body}, {-8, body}, {16, body}, {12, body}, {8, body + 1}, {8, 0}, {1 << 20, body}, {Long.MAX_VALUE - 7, body},
-                {8, Integer.MAX_VALUE}, {deletionAt + 32, 0}};
+        long[][] wrong = {
+            {0, body},
+            {-8, body},
+            {16, body},
+            {12, body},
+            {8, body + 1},
+            {8, 0},
+            {1 << 20, body},
+            {Long.MAX_VALUE - 7, body},
+            {8, Integer.MAX_VALUE},
+            {deletionAt + 32, 0}
+        };
         for (long[] each : wrong) {
-            assertThatThrownBy(() -> volume.records().recordAt(each[0], (int) each[1])).as("%d, %d", each[0], each[1])
+            assertThatThrownBy(() -> volume.records().recordAt(each[0], (int) each[1]))
+                    .as("%d, %d", each[0], each[1])
                     .isInstanceOf(CorruptRecordException.class);
         }
     }

@@ -35,8 +35,10 @@ class SmallHeapIT {
 
         public static void main(String[] args) throws IOException {
             Volume volume = Volumes.open(RealDisk.create(), files(Path.of(args[0])));
-            if (!volume.readOnly().isWritable()) throw new IOException(volume.readOnly().toString());
-            if (volume.numbers().deleted() != DELETIONS) throw new IOException("only " + volume.numbers().deleted() + " deletions");
+            if (!volume.readOnly().isWritable())
+                throw new IOException(volume.readOnly().toString());
+            if (volume.numbers().deleted() != DELETIONS)
+                throw new IOException("only " + volume.numbers().deleted() + " deletions");
             volume.unmount(false);
         }
     }
@@ -47,7 +49,8 @@ class SmallHeapIT {
 
     @Test
     void rebuildsIndexWithHole() throws Exception {
-        open(rows -> rows.putLong(DELETIONS / 2 * IndexRow.BYTES, 0).putLong(DELETIONS / 2 * IndexRow.BYTES + Long.BYTES, 0));
+        open(rows -> rows.putLong(DELETIONS / 2 * IndexRow.BYTES, 0)
+                .putLong(DELETIONS / 2 * IndexRow.BYTES + Long.BYTES, 0));
     }
 
     @Test
@@ -62,11 +65,13 @@ class SmallHeapIT {
     private void open(IndexCorruption corruption) throws Exception {
         Disk disk = RealDisk.create();
         VolumeFiles files = files(directory);
-        VolumeOpener.create(Volumes.context(disk), files, ReplicaPlacement.SINGLE, Ttl.NONE, 0).unmount(false);
+        VolumeOpener.create(Volumes.context(disk), files, ReplicaPlacement.SINGLE, Ttl.NONE, 0)
+                .unmount(false);
         RecordEncoder encoder = new RecordEncoder(RecordVersion.V3);
         ByteBuffer records = ByteBuffer.allocate(DELETIONS * (int) RecordVersion.V3.recordBytes(0));
         ByteBuffer rows = ByteBuffer.allocate(DELETIONS * IndexRow.BYTES);
-        try (DiskFile dat = disk.open(files.dat(), Disk.Open.READ_WRITE); DiskFile idx = disk.open(files.idx(), Disk.Open.READ_WRITE)) {
+        try (DiskFile dat = disk.open(files.dat(), Disk.Open.READ_WRITE);
+                DiskFile idx = disk.open(files.idx(), Disk.Open.READ_WRITE)) {
             long start = dat.size();
             for (int i = 1; i <= DELETIONS; i++) {
                 IndexRow.encode(rows, i, IndexEntry.of(start + records.position(), IndexEntry.DELETED_BODY_BYTES));
@@ -76,9 +81,17 @@ class SmallHeapIT {
             corruption.apply(rows.flip());
             idx.write(rows, 0);
         }
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), HEAP, "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"), OpenVolumeMain.class.getName(),
-                directory.toString()).redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        HEAP,
+                        "-XX:+UseSerialGC",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        OpenVolumeMain.class.getName(),
+                        directory.toString())
+                .redirectErrorStream(true)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(process.exitValue()).as(output).isZero();

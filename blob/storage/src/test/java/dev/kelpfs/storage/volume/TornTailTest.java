@@ -31,6 +31,7 @@ class TornTailTest {
     private byte[] dat;
     /** Offsets of the second and the third record. */
     private int second;
+
     private int third;
 
     /** Writes three records, the second with the given data. */
@@ -127,7 +128,8 @@ class TornTailTest {
             assertThat(Volumes.get(volume, 1)).as("shifted by %d", shift).hasValue(FIRST);
             assertThat(Volumes.get(volume, 3)).isEmpty();
             volume.unmount(true);
-            assertThat(Volumes.bytes(forgedRecord.disk, FILES.dat())).isEqualTo(Arrays.copyOf(torn, forgedRecord.second));
+            assertThat(Volumes.bytes(forgedRecord.disk, FILES.dat()))
+                    .isEqualTo(Arrays.copyOf(torn, forgedRecord.second));
             assertThat(Volumes.bytes(forgedRecord.disk, FILES.truncatedTail(forgedRecord.second)))
                     .isEqualTo(Arrays.copyOfRange(torn, forgedRecord.second, torn.length));
         }
@@ -155,7 +157,8 @@ class TornTailTest {
         byte[] tail = Arrays.copyOfRange(dat, second, dat.length);
         leaveRows(0);
         for (int crash = 1; ; crash++) {
-            FaultyDisk repairing = new FaultyDisk(Volumes.disk(disk.directories(), disk.snapshot()), FaultPlan.crashAt(crash, 9));
+            FaultyDisk repairing =
+                    new FaultyDisk(Volumes.disk(disk.directories(), disk.snapshot()), FaultPlan.crashAt(crash, 9));
             try {
                 Volumes.open(repairing).unmount(false);
             } catch (IOException died) {
@@ -164,8 +167,11 @@ class TornTailTest {
             PowerLossEnumerator losses = new PowerLossEnumerator();
             do {
                 MemoryDisk left = repairing.afterPowerLoss(losses);
-                boolean cut = left.exists(FILES.truncatedTail(second)) && Arrays.equals(Volumes.bytes(left, FILES.truncatedTail(second)), tail);
-                assertThat(cut || Arrays.equals(Volumes.bytes(left, FILES.dat()), dat)).as("crash in call %d", crash).isTrue();
+                boolean cut = left.exists(FILES.truncatedTail(second))
+                        && Arrays.equals(Volumes.bytes(left, FILES.truncatedTail(second)), tail);
+                assertThat(cut || Arrays.equals(Volumes.bytes(left, FILES.dat()), dat))
+                        .as("crash in call %d", crash)
+                        .isTrue();
             } while (losses.next());
             if (!repairing.hasCrashed()) return;
         }

@@ -33,7 +33,8 @@ class VolumeInfoFileTest {
     @Test
     void roundTrips() throws IOException {
         assertThat(parse(VolumeInfoFile.format(ALL_FIELDS))).isEqualTo(ALL_FIELDS);
-        VolumeInfo erasureCoded = ALL_FIELDS.withCoding(new CodingInfo(10, 4, 1_795_390_176_306_807_286L), 3, 882_080, 0);
+        VolumeInfo erasureCoded =
+                ALL_FIELDS.withCoding(new CodingInfo(10, 4, 1_795_390_176_306_807_286L), 3, 882_080, 0);
         assertThat(parse(VolumeInfoFile.format(erasureCoded))).isEqualTo(erasureCoded);
     }
 
@@ -41,15 +42,16 @@ class VolumeInfoFileTest {
     void acceptsCamelCaseAndSnakeCase() throws IOException {
         assertThat(parse("""
                 {"files":[],"version":2,"replication":"012","bytesOffset":4,"datFileSize":"123456789012",
-                 "expireAtSec":"1700000000","readOnly":true,"ecShardConfig":null,"readOnlyCanDelete":true}"""))
-                .isEqualTo(ALL_FIELDS);
+                 "expireAtSec":"1700000000","readOnly":true,"ecShardConfig":null,"readOnlyCanDelete":true}""")).isEqualTo(ALL_FIELDS);
         assertThat(parse("""
                 {"version":2,"replication":"012","bytes_offset":4,"dat_file_size":"123456789012",
-                 "expire_at_sec":"1700000000","read_only":true,"ec_shard_config":null,"read_only_can_delete":true}"""))
-                .isEqualTo(ALL_FIELDS);
-        assertThat(parse("{\"ec_shard_config\":{\"data_shards\":10,\"parity_shards\":4,\"encode_ts_ns\":\"5\"}}").coding())
+                 "expire_at_sec":"1700000000","read_only":true,"ec_shard_config":null,"read_only_can_delete":true}""")).isEqualTo(ALL_FIELDS);
+        assertThat(parse("{\"ec_shard_config\":{\"data_shards\":10,\"parity_shards\":4,\"encode_ts_ns\":\"5\"}}")
+                        .coding())
                 .isEqualTo(new CodingInfo(10, 4, 5));
-        assertThat(parse("{\"ecShardConfig\":{\"dataShards\":10,\"parityShards\":4}}").coding()).isEqualTo(new CodingInfo(10, 4, 0));
+        assertThat(parse("{\"ecShardConfig\":{\"dataShards\":10,\"parityShards\":4}}")
+                        .coding())
+                .isEqualTo(new CodingInfo(10, 4, 0));
     }
 
     @Test
@@ -57,7 +59,8 @@ class VolumeInfoFileTest {
         assertThat(parse("""
                 {"version":"2","replication":"012","bytesOffset":"4","datFileSize":123456789012,
                  "expireAtSec":1700000000,"readOnly":true,"readOnlyCanDelete":true}""")).isEqualTo(ALL_FIELDS);
-        assertThat(parse("{\"expireAtSec\":\"18446744073709551615\"}").expireAtEpochSeconds()).isEqualTo(-1);
+        assertThat(parse("{\"expireAtSec\":\"18446744073709551615\"}").expireAtEpochSeconds())
+                .isEqualTo(-1);
     }
 
     @Test
@@ -66,13 +69,16 @@ class VolumeInfoFileTest {
                 {"files":[],"version":2,"replication":"012","BytesOffset":4,"datFileSize":"123456789012",
                  "DestroyTime":"1700000000","readOnly":true,"readOnlyCanDelete":true}""")).isEqualTo(ALL_FIELDS);
         assertThat(parse("{\"destroyTime\":1700000000}").expireAtEpochSeconds()).isEqualTo(1_700_000_000L);
-        assertThat(parse("{\"destroy_time\":1700000000}").expireAtEpochSeconds()).isEqualTo(1_700_000_000L);
+        assertThat(parse("{\"destroy_time\":1700000000}").expireAtEpochSeconds())
+                .isEqualTo(1_700_000_000L);
     }
 
     @Test
     void toleratesWhitespaceAndMissingNullOrUnknownFields() throws IOException {
         assertThat(parse("{}")).isEqualTo(VolumeInfo.NONE);
-        assertThat(parse("{\"version\":null,\"replication\":null,\"bytesOffset\":null,\"files\":null,\"readOnly\":null}"))
+        assertThat(
+                        parse(
+                                "{\"version\":null,\"replication\":null,\"bytesOffset\":null,\"files\":null,\"readOnly\":null}"))
                 .isEqualTo(VolumeInfo.NONE);
         assertThat(parse("""
                 \t{ "files" :[ ] ,"new":{"version":9,"readOnly":false,"list":[{"replication":"222"}]}, "version":  2,
@@ -91,10 +97,23 @@ class VolumeInfoFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "[]", "3", "{", "{\"version\":3", "{\"version\":three}", "{\"version\":\"three\"}",
-        "{\"datFileSize\":1.5}", "{\"expireAtSec\":\"-1\"}", "\u0000\u0000\u0000\u0000"})
+    @ValueSource(
+            strings = {
+                "",
+                "[]",
+                "3",
+                "{",
+                "{\"version\":3",
+                "{\"version\":three}",
+                "{\"version\":\"three\"}",
+                "{\"datFileSize\":1.5}",
+                "{\"expireAtSec\":\"-1\"}",
+                "\u0000\u0000\u0000\u0000"
+            })
     void reportsInvalidContentWithFileName(String text) {
-        assertThatThrownBy(() -> parse(text)).isInstanceOf(CorruptVolumeInfoException.class).hasMessageContaining("/data/7.vif");
+        assertThatThrownBy(() -> parse(text))
+                .isInstanceOf(CorruptVolumeInfoException.class)
+                .hasMessageContaining("/data/7.vif");
     }
 
     @Test
@@ -108,7 +127,9 @@ class VolumeInfoFileTest {
             Volume volume = Volumes.open(disk);
             assertThat(volume.readOnly().reasons()).isEmpty();
             volume.unmount(true);
-            assertThat(Volumes.bytes(disk, Volumes.FILES.vif())).as("empty: %s", empty).isEqualTo(vif);
+            assertThat(Volumes.bytes(disk, Volumes.FILES.vif()))
+                    .as("empty: %s", empty)
+                    .isEqualTo(vif);
         }
     }
 
@@ -117,12 +138,16 @@ class VolumeInfoFileTest {
         Volume volume = Volumes.create(disk);
         Volumes.put(volume, 1, 1, new byte[] {1});
         volume.unmount(true);
-        Volumes.write(disk, Volumes.FILES.vif(),
+        Volumes.write(
+                disk,
+                Volumes.FILES.vif(),
                 "{\"version\":3,\"replication\":\"012\",\"bytesOffset\":4}".getBytes(StandardCharsets.UTF_8));
         volume = Volumes.open(disk);
         assertThat(volume.placement()).isEqualTo(ReplicaPlacement.parse("012"));
         assertThat(volume.readOnly().reasons()).isEmpty();
-        assertThat(Volumes.bytes(disk, Volumes.FILES.dat())[1]).as("the superblock is unchanged").isZero();
+        assertThat(Volumes.bytes(disk, Volumes.FILES.dat())[1])
+                .as("the superblock is unchanged")
+                .isZero();
         Vacuum vacuum = new Vacuum(() -> 0, _ -> {});
         assertThat(vacuum.compact(volume, CompactOptions.DEFAULT, _ -> {})).isInstanceOf(CompactResult.Compacted.class);
         assertThat(vacuum.commit(volume)).isInstanceOf(CommitResult.Committed.class);

@@ -43,10 +43,12 @@ class VolumeTest {
     @Test
     void newVolumeMatchesDocumentedFormat() throws Exception {
         VolumeOpener.create(Volumes.context(disk), Volumes.FILES, ReplicaPlacement.parse("001"), Ttl.parse("15d"), 0);
-        assertThat(HexFormat.of().formatHex(Volumes.bytes(disk, Volumes.FILES.dat()))).isEqualTo("03010f0300000000");
+        assertThat(HexFormat.of().formatHex(Volumes.bytes(disk, Volumes.FILES.dat())))
+                .isEqualTo("03010f0300000000");
         assertThat(Volumes.bytes(disk, Volumes.FILES.idx())).isEmpty();
         long expireAt = Volumes.NOW.getEpochSecond() + 15 * 24 * 3600;
-        assertThat(new String(Volumes.bytes(disk, Volumes.FILES.vif()), StandardCharsets.UTF_8)).isEqualTo("""
+        assertThat(new String(Volumes.bytes(disk, Volumes.FILES.vif()), StandardCharsets.UTF_8))
+                .isEqualTo("""
                 {
                   "files": [],
                   "version": 3,
@@ -63,10 +65,14 @@ class VolumeTest {
     @Test
     void storedFilesCanBeRead() throws Exception {
         Volume volume = Volumes.create(disk);
-        NeedleDraft draft = NeedleDraft.of(key(1), cookie(9)).data(ByteBuffer.wrap(HELLO))
-                .name("a.txt").mime("text/plain").lastModified(77).build();
-        assertThat(volume.append(draft, Durability.PROCESS_DEATH)).isEqualTo(
-                new AppendResult.Stored(5, draft.checksum(), 1_700_000_000_000_000_000L));
+        NeedleDraft draft = NeedleDraft.of(key(1), cookie(9))
+                .data(ByteBuffer.wrap(HELLO))
+                .name("a.txt")
+                .mime("text/plain")
+                .lastModified(77)
+                .build();
+        assertThat(volume.append(draft, Durability.PROCESS_DEATH))
+                .isEqualTo(new AppendResult.Stored(5, draft.checksum(), 1_700_000_000_000_000_000L));
         try (FindResult.Hit hit = (FindResult.Hit) volume.find(key(1))) {
             ByteBuffer buffer = ByteBuffer.allocateDirect(1024);
             assertThat(hit.needle().readNow(buffer)).isTrue();
@@ -81,12 +87,16 @@ class VolumeTest {
     @Test
     void rowsAndMarkersHaveTheDocumentedFormat() throws Exception {
         Volume volume = Volumes.create(disk);
-        NeedleDraft draft = NeedleDraft.of(key(1), cookie(0x637037d6)).name("a.txt").mime("text/plain")
-                .lastModified(1_700_000_000).data(ByteBuffer.wrap("hello world".getBytes(StandardCharsets.UTF_8))).build();
+        NeedleDraft draft = NeedleDraft.of(key(1), cookie(0x637037d6))
+                .name("a.txt")
+                .mime("text/plain")
+                .lastModified(1_700_000_000)
+                .data(ByteBuffer.wrap("hello world".getBytes(StandardCharsets.UTF_8)))
+                .build();
         volume.append(draft, Durability.PROCESS_DEATH);
         volume.delete(key(1), Optional.of(cookie(0x637037d6)), Durability.PROCESS_DEATH);
-        assertThat(HexFormat.of().formatHex(Volumes.bytes(disk, Volumes.FILES.idx()))).isEqualTo(
-                "00000000000000010000000100000026" + "00000000000000010000000affffffff");
+        assertThat(HexFormat.of().formatHex(Volumes.bytes(disk, Volumes.FILES.idx())))
+                .isEqualTo("00000000000000010000000100000026" + "00000000000000010000000affffffff");
         byte[] dat = Volumes.bytes(disk, Volumes.FILES.dat());
         assertThat(dat).hasSize(112);
         assertThat(HexFormat.of().formatHex(dat, 80, 100)).isEqualTo("637037d6000000000000000100000000" + "c99465aa");
@@ -103,7 +113,10 @@ class VolumeTest {
         assertThat(get(volume, 1)).hasValue(WORLD);
         assertThat(volume.numbers().deleted()).isEqualTo(1);
 
-        NeedleDraft copy = NeedleDraft.of(key(1), cookie(0)).data(ByteBuffer.wrap(HELLO)).adoptingStoredCookie().build();
+        NeedleDraft copy = NeedleDraft.of(key(1), cookie(0))
+                .data(ByteBuffer.wrap(HELLO))
+                .adoptingStoredCookie()
+                .build();
         assertThat(volume.append(copy, Durability.PROCESS_DEATH)).isInstanceOf(AppendResult.Stored.class);
         try (FindResult.Hit hit = (FindResult.Hit) volume.find(key(1))) {
             assertThat(hit.needle().readRecord().metadata().cookie()).isEqualTo(cookie(9));
@@ -145,14 +158,15 @@ class VolumeTest {
 
     @Test
     void inheritsVolumeTtlAndSkipsDeduplication() throws Exception {
-        Volume volume = VolumeOpener.create(
-                Volumes.context(disk), Volumes.FILES, ReplicaPlacement.SINGLE, Ttl.parse("3m"), 0);
+        Volume volume =
+                VolumeOpener.create(Volumes.context(disk), Volumes.FILES, ReplicaPlacement.SINGLE, Ttl.parse("3m"), 0);
         put(volume, 1, 9, HELLO);
         assertThat(put(volume, 1, 9, HELLO)).isInstanceOf(AppendResult.Stored.class);
         try (FindResult.Hit hit = (FindResult.Hit) volume.find(key(1))) {
             NeedleMetadata metadata = hit.needle().readRecord().metadata();
             assertThat(metadata.ttl()).isEqualTo(Ttl.parse("3m"));
-            assertThat(metadata.isExpired(metadata.appendEpochNanos() + 180_000_000_000L)).isTrue();
+            assertThat(metadata.isExpired(metadata.appendEpochNanos() + 180_000_000_000L))
+                    .isTrue();
         }
     }
 
@@ -182,10 +196,11 @@ class VolumeTest {
             last = nanos;
         }
         volume.unmount(true);
-        VolumeContext past = new VolumeContext(disk, InstantSource.fixed(Volumes.NOW.minusSeconds(999)), Runnable::run,
-                new SplittableRandom(2));
+        VolumeContext past = new VolumeContext(
+                disk, InstantSource.fixed(Volumes.NOW.minusSeconds(999)), Runnable::run, new SplittableRandom(2));
         Volume reloaded = VolumeOpener.open(past, Volumes.FILES).orElseThrow();
-        assertThat(((AppendResult.Stored) put(reloaded, 9, 1, HELLO)).appendEpochNanos()).isEqualTo(last + 1);
+        assertThat(((AppendResult.Stored) put(reloaded, 9, 1, HELLO)).appendEpochNanos())
+                .isEqualTo(last + 1);
     }
 
     @Test
@@ -193,7 +208,11 @@ class VolumeTest {
         Volume volume = Volumes.create(disk);
         byte[] large = new byte[3_000_000];
         new SplittableRandom(5).nextBytes(large);
-        volume.append(NeedleDraft.of(key(1), cookie(2)).data(ByteBuffer.wrap(large)).name("big").build(),
+        volume.append(
+                NeedleDraft.of(key(1), cookie(2))
+                        .data(ByteBuffer.wrap(large))
+                        .name("big")
+                        .build(),
                 Durability.PROCESS_DEATH);
         try (FindResult.Hit hit = (FindResult.Hit) volume.find(key(1))) {
             NeedleMetadata metadata = hit.needle().readMetadata();
@@ -248,16 +267,21 @@ class VolumeTest {
     @Test
     void failedAppendTruncatesOnlyItsOwnBytes() throws Exception {
         AtomicInteger failing = new AtomicInteger(-1);
-        FaultyDisk faulty = new FaultyDisk(disk, call -> call.kind() == DiskCall.Kind.WRITE && call.number() == failing.get()
-                ? new Fault.Fail(new IOException("planned"), (int) call.bytes() / 2) : Fault.NONE);
+        FaultyDisk faulty = new FaultyDisk(
+                disk,
+                call -> call.kind() == DiskCall.Kind.WRITE && call.number() == failing.get()
+                        ? new Fault.Fail(new IOException("planned"), (int) call.bytes() / 2)
+                        : Fault.NONE);
         Volume volume = Volumes.create(faulty);
         put(volume, 1, 1, HELLO);
         for (int write = 1; write <= 2; write++) {
             failing.set(faulty.calls() + write); // Fail the record write first, then the index row write.
             assertThatThrownBy(() -> put(volume, 2, 1, WORLD)).hasMessage("planned");
             assertThat(volume.readOnly().isWritable()).isTrue();
-            assertThat(faulty.size(Volumes.FILES.dat())).isEqualTo(volume.numbers().datBytes());
-            assertThat(faulty.size(Volumes.FILES.idx())).isEqualTo(volume.numbers().idxBytes());
+            assertThat(faulty.size(Volumes.FILES.dat()))
+                    .isEqualTo(volume.numbers().datBytes());
+            assertThat(faulty.size(Volumes.FILES.idx()))
+                    .isEqualTo(volume.numbers().idxBytes());
         }
         put(volume, 3, 1, WORLD);
         Volume reloaded = Volumes.open(faulty.afterProcessDeath());
@@ -269,8 +293,11 @@ class VolumeTest {
     @Test
     void failedTruncationMakesVolumeReadOnly() throws Exception {
         AtomicInteger failFrom = new AtomicInteger(Integer.MAX_VALUE);
-        FaultyDisk faulty = new FaultyDisk(disk, call -> call.number() >= failFrom.get()
-                ? new Fault.Fail(new IOException("planned"), (int) call.bytes() / 2) : Fault.NONE);
+        FaultyDisk faulty = new FaultyDisk(
+                disk,
+                call -> call.number() >= failFrom.get()
+                        ? new Fault.Fail(new IOException("planned"), (int) call.bytes() / 2)
+                        : Fault.NONE);
         Volume volume = Volumes.create(faulty);
         put(volume, 1, 1, HELLO);
         failFrom.set(faulty.calls() + 1);
@@ -292,7 +319,9 @@ class VolumeTest {
     void failedAppendDoesNotBlockLaterWrites() throws Exception {
         boolean[] breaks = {false};
         FaultyDisk faulty = new FaultyDisk(disk, call -> {
-            if (breaks[0] && call.kind() == DiskCall.Kind.WRITE && call.path().toString().endsWith(".idx")) {
+            if (breaks[0]
+                    && call.kind() == DiskCall.Kind.WRITE
+                    && call.path().toString().endsWith(".idx")) {
                 throw new OutOfMemoryError("planned");
             }
             return Fault.NONE;
@@ -300,7 +329,8 @@ class VolumeTest {
         Volume volume = Volumes.create(faulty);
         put(volume, 1, 1, HELLO);
         breaks[0] = true;
-        assertThatThrownBy(() -> volume.append(draft(2, 1, WORLD), Durability.PROCESS_DEATH)).isInstanceOf(OutOfMemoryError.class);
+        assertThatThrownBy(() -> volume.append(draft(2, 1, WORLD), Durability.PROCESS_DEATH))
+                .isInstanceOf(OutOfMemoryError.class);
         assertThatThrownBy(() -> volume.tryAppend(draft(2, 1, WORLD))).isInstanceOf(OutOfMemoryError.class);
         breaks[0] = false;
         assertThat(volume.tryAppend(draft(3, 1, WORLD))).isInstanceOf(AppendResult.Stored.class);
@@ -325,7 +355,8 @@ class VolumeTest {
         Volume volume = Volumes.create(faulty);
         assertThat(volume.append(draft(1, 1, HELLO), Durability.POWER_LOSS)).isInstanceOf(AppendResult.Stored.class);
         broken[0] = true;
-        assertThatThrownBy(() -> volume.append(draft(2, 1, HELLO), Durability.POWER_LOSS)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> volume.append(draft(2, 1, HELLO), Durability.POWER_LOSS))
+                .isInstanceOf(IOException.class);
         broken[0] = false;
         int before = syncs.get();
         assertThat(volume.append(draft(3, 1, HELLO), Durability.POWER_LOSS)).isInstanceOf(AppendResult.ReadOnly.class);
@@ -338,8 +369,11 @@ class VolumeTest {
     @Test
     void quarantinesAfterThreeConsecutiveDeviceErrors() throws Exception {
         boolean[] broken = {false};
-        FaultyDisk faulty = new FaultyDisk(disk, call -> broken[0] && call.kind() == DiskCall.Kind.READ
-                ? new Fault.Fail(new DeviceErrorException(call.path(), "read"), 0) : Fault.NONE);
+        FaultyDisk faulty = new FaultyDisk(
+                disk,
+                call -> broken[0] && call.kind() == DiskCall.Kind.READ
+                        ? new Fault.Fail(new DeviceErrorException(call.path(), "read"), 0)
+                        : Fault.NONE);
         Volume volume = Volumes.create(faulty);
         put(volume, 1, 1, HELLO);
         broken[0] = true;
@@ -363,16 +397,21 @@ class VolumeTest {
         try (DiskFile dat = disk.open(Volumes.FILES.dat(), Open.READ_WRITE)) {
             dat.write(ByteBuffer.wrap(new byte[] {0x55}), 8 + 20);
         }
-        assertThatThrownBy(() -> get(volume, 1)).isInstanceOf(CorruptRecordException.class)
-                .hasMessageContaining("7.dat at 8").hasMessageContaining("checksum of key 1");
+        assertThatThrownBy(() -> get(volume, 1))
+                .isInstanceOf(CorruptRecordException.class)
+                .hasMessageContaining("7.dat at 8")
+                .hasMessageContaining("checksum of key 1");
         assertThat(get(volume, 2)).hasValue(WORLD);
     }
 
     @Test
     void deleteReportsFullDisk() throws Exception {
         boolean[] full = {false};
-        FaultyDisk faulty = new FaultyDisk(disk, call -> full[0] && call.kind() == DiskCall.Kind.WRITE
-                ? new Fault.Fail(new DiskFullException(call.path()), 0) : Fault.NONE);
+        FaultyDisk faulty = new FaultyDisk(
+                disk,
+                call -> full[0] && call.kind() == DiskCall.Kind.WRITE
+                        ? new Fault.Fail(new DiskFullException(call.path()), 0)
+                        : Fault.NONE);
         Volume volume = Volumes.create(faulty);
         put(volume, 1, 1, HELLO);
         full[0] = true;
@@ -389,16 +428,23 @@ class VolumeTest {
         assertRejected(text.replace("\"bytesOffset\": 4", "\"bytesOffset\": 5"), "uses 5-byte offsets");
         // A volume can share a directory with its shards, and then the info file describes both. Without a data file,
         // it describes only the shards.
-        Volumes.write(disk, Volumes.FILES.vif(), text.replace("\"ecShardConfig\": null", "\"ecShardConfig\": {\"dataShards\": 10}")
-                .getBytes(StandardCharsets.UTF_8));
+        Volumes.write(
+                disk,
+                Volumes.FILES.vif(),
+                text.replace("\"ecShardConfig\": null", "\"ecShardConfig\": {\"dataShards\": 10}")
+                        .getBytes(StandardCharsets.UTF_8));
         Volumes.write(disk, Volumes.DATA.resolve("7.ecx"), new byte[16]);
         Volumes.open(disk).unmount(true);
         disk.delete(Volumes.FILES.dat());
-        assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(VolumeRejectedException.class).hasMessageContaining("erasure-coded");
+        assertThatThrownBy(() -> Volumes.open(disk))
+                .isInstanceOf(VolumeRejectedException.class)
+                .hasMessageContaining("erasure-coded");
     }
 
     private void assertRejected(String vif, String reason) throws IOException {
         Volumes.write(disk, Volumes.FILES.vif(), vif.getBytes(StandardCharsets.UTF_8));
-        assertThatThrownBy(() -> Volumes.open(disk)).isInstanceOf(VolumeRejectedException.class).hasMessageContaining(reason);
+        assertThatThrownBy(() -> Volumes.open(disk))
+                .isInstanceOf(VolumeRejectedException.class)
+                .hasMessageContaining(reason);
     }
 }

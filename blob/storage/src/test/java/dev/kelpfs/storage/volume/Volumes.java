@@ -96,7 +96,10 @@ final class Volumes {
     }
 
     static NeedleDraft draft(long key, int cookie, byte[] data) {
-        return NeedleDraft.of(key(key), cookie(cookie)).data(ByteBuffer.wrap(data)).lastModified(1_700_000_000).build();
+        return NeedleDraft.of(key(key), cookie(cookie))
+                .data(ByteBuffer.wrap(data))
+                .lastModified(1_700_000_000)
+                .build();
     }
 
     /** Returns the record that another replica would store for this draft. */
@@ -124,7 +127,7 @@ final class Volumes {
     static byte[] bytes(Disk disk, Path path) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ)) {
             ByteBuffer all = ByteBuffer.allocate((int) file.size());
-            while (all.hasRemaining() && file.read(all, all.position()) > 0) { }
+            while (all.hasRemaining() && file.read(all, all.position()) > 0) {}
             return all.array();
         }
     }

@@ -91,8 +91,16 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     private final MaintenanceState state;
 
     public AdministrationService(
-            Store store, HeartbeatUpdates heartbeat, ServerStatus status, Pings pings, BatchDeletes batchDeletes,
-            VacuumRpcs vacuums, NeedleRpcs needles, ScrubRpcs scrubs, MasterReadOnlyNotifier marks, ReplicaLocator locations,
+            Store store,
+            HeartbeatUpdates heartbeat,
+            ServerStatus status,
+            Pings pings,
+            BatchDeletes batchDeletes,
+            VacuumRpcs vacuums,
+            NeedleRpcs needles,
+            ScrubRpcs scrubs,
+            MasterReadOnlyNotifier marks,
+            ReplicaLocator locations,
             MaintenanceState state) {
         this.state = state;
         this.store = store;
@@ -115,8 +123,10 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             switch (store.allocate(wanted)) {
                 case AllocateResult.Allocated _ -> heartbeat.volumesChanged();
                 case AllocateResult.AlreadyMounted _ -> throw failed("volume id " + wanted.id() + " already exists");
-                case AllocateResult.Conflict(var reason) -> throw failed("volume id " + wanted.id() + " is in use: " + reason);
-                case AllocateResult.NoSpace(var detail) -> throw failed("no space for volume " + wanted.id() + ": " + detail);
+                case AllocateResult.Conflict(var reason) ->
+                    throw failed("volume id " + wanted.id() + " is in use: " + reason);
+                case AllocateResult.NoSpace(var detail) ->
+                    throw failed("no space for volume " + wanted.id() + ": " + detail);
             }
             return AllocateVolumeResponse.getDefaultInstance();
         });
@@ -127,7 +137,8 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             throw failed("volume super block version " + request.getVersion() + " is not supported");
         }
         if (request.getVersion() != NEW_VOLUME_VERSION) {
-            throw failed("new volumes must use version " + NEW_VOLUME_VERSION + ", but " + request.getVersion() + " was requested");
+            throw failed("new volumes must use version " + NEW_VOLUME_VERSION + ", but " + request.getVersion()
+                    + " was requested");
         }
         String digits = request.getReplication();
         try {
@@ -194,7 +205,9 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     public void deleteCollection(DeleteCollectionRequest request, StreamObserver<DeleteCollectionResponse> out) {
         respond(out, () -> {
             try {
-                LOG.info("deleted collection \"{}\": volumes {}", request.getCollection(),
+                LOG.info(
+                        "deleted collection \"{}\": volumes {}",
+                        request.getCollection(),
                         store.deleteCollection(new CollectionName(request.getCollection())));
             } catch (IllegalArgumentException invalidName) {
                 throw failed(String.valueOf(invalidName.getMessage()));
@@ -224,7 +237,9 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             locations.invalidate(volume.id());
             ReadOnlyState remaining = volume.markWritable();
             heartbeat.volumesChanged();
-            if (!remaining.isWritable()) throw failed("volume remains read-only: " + remaining.writeRejection().orElse(""));
+            if (!remaining.isWritable())
+                throw failed("volume remains read-only: "
+                        + remaining.writeRejection().orElse(""));
             marks.notifyMaster(volume.id(), false);
             return VolumeMarkWritableResponse.getDefaultInstance();
         });
@@ -236,7 +251,8 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     }
 
     @Override
-    public void vacuumVolumeCompact(VacuumVolumeCompactRequest request, StreamObserver<VacuumVolumeCompactResponse> out) {
+    public void vacuumVolumeCompact(
+            VacuumVolumeCompactRequest request, StreamObserver<VacuumVolumeCompactResponse> out) {
         ServerCallStreamObserver<VacuumVolumeCompactResponse> call =
                 (ServerCallStreamObserver<VacuumVolumeCompactResponse>) out;
         complete(out, () -> {
@@ -255,7 +271,8 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     }
 
     @Override
-    public void vacuumVolumeCleanup(VacuumVolumeCleanupRequest request, StreamObserver<VacuumVolumeCleanupResponse> out) {
+    public void vacuumVolumeCleanup(
+            VacuumVolumeCleanupRequest request, StreamObserver<VacuumVolumeCleanupResponse> out) {
         respond(out, () -> vacuums.cleanup(request));
     }
 

@@ -41,7 +41,10 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
         for (String text : request.getFileIdsList()) {
             Outcome outcome = delete(text, !request.getSkipCookieCheck());
             response.addResults(dev.kelpfs.wire.volume.DeleteResult.newBuilder()
-                    .setFileId(text).setStatus(outcome.status).setError(outcome.error).setSize(outcome.bodyBytes));
+                    .setFileId(text)
+                    .setStatus(outcome.status)
+                    .setError(outcome.error)
+                    .setSize(outcome.bodyBytes));
         }
         return response.build();
     }
@@ -94,7 +97,8 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
 
     private static Outcome deleteChecked(Volume volume, FileId id) throws IOException {
         return switch (volume.find(id.key())) {
-            case FindResult.Missing _, FindResult.Unmounted _ -> Outcome.failed(404, "needle " + id.key() + " not found");
+            case FindResult.Missing _, FindResult.Unmounted _ ->
+                Outcome.failed(404, "needle " + id.key() + " not found");
             case FindResult.Deleted _ -> Outcome.failed(404, "needle " + id.key() + " already deleted");
             case FindResult.Hit(var needle) -> deleteChecked(volume, id, needle);
         };
@@ -115,10 +119,12 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
             case DeleteResult.Deleted(int bodyBytes) -> new Outcome(bodyBytes == 0 ? 304 : 202, "", bodyBytes);
             case DeleteResult.NotFound _ -> new Outcome(304, "", 0);
             case DeleteResult.WrongCookie _ -> Outcome.failed(400, "File Random Cookie does not match.");
-            case DeleteResult.ReadOnly(var reason) -> Outcome.failed(500, "volume " + volume.id() + " is read only: " + reason);
+            case DeleteResult.ReadOnly(var reason) ->
+                Outcome.failed(500, "volume " + volume.id() + " is read only: " + reason);
             case DeleteResult.DiskFull(var detail) -> Outcome.failed(500, detail);
             case DeleteResult.Busy _ -> Outcome.failed(500, "too many queued writes for this disk; retry shortly");
-            case DeleteResult.Unmounted _ -> Outcome.failed(500, "volume " + volume.id() + " was unmounted concurrently");
+            case DeleteResult.Unmounted _ ->
+                Outcome.failed(500, "volume " + volume.id() + " was unmounted concurrently");
         };
     }
 }

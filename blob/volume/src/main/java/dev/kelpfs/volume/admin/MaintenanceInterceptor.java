@@ -17,10 +17,26 @@ public final class MaintenanceInterceptor implements ServerInterceptor {
      * that the volume exists.
      */
     private static final Set<String> MUTATING_METHODS = Set.of(
-            "BatchDelete", "VacuumVolumeCompact", "VacuumVolumeCommit", "VacuumVolumeCleanup", "AllocateVolume", "VolumeConsolidateIndex",
-            "VolumeDelete", "VolumeConfigure", "VolumeCopy", "VolumeEcShardsGenerate", "VolumeEcShardsRebuild", "VolumeEcShardsCopy",
-            "VolumeEcShardsDelete", "VolumeEcShardsToVolume", "VolumeTierMoveDatToRemote", "FetchAndWriteNeedle", "ReceiveFile",
-            "WriteNeedleBlob", "VolumeEcBlobDelete", "Encode");
+            "BatchDelete",
+            "VacuumVolumeCompact",
+            "VacuumVolumeCommit",
+            "VacuumVolumeCleanup",
+            "AllocateVolume",
+            "VolumeConsolidateIndex",
+            "VolumeDelete",
+            "VolumeConfigure",
+            "VolumeCopy",
+            "VolumeEcShardsGenerate",
+            "VolumeEcShardsRebuild",
+            "VolumeEcShardsCopy",
+            "VolumeEcShardsDelete",
+            "VolumeEcShardsToVolume",
+            "VolumeTierMoveDatToRemote",
+            "FetchAndWriteNeedle",
+            "ReceiveFile",
+            "WriteNeedleBlob",
+            "VolumeEcBlobDelete",
+            "Encode");
 
     private final MaintenanceState state;
 
@@ -29,13 +45,14 @@ public final class MaintenanceInterceptor implements ServerInterceptor {
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         if (MUTATING_METHODS.contains(call.getMethodDescriptor().getBareMethodName())) {
             try {
                 state.checkNotInMaintenance();
             } catch (StatusException rejection) {
                 call.close(rejection.getStatus(), new Metadata());
-                return new ServerCall.Listener<>() { };
+                return new ServerCall.Listener<>() {};
             }
         }
         return next.startCall(call, headers);

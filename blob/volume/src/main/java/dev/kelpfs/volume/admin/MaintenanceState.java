@@ -46,7 +46,8 @@ public final class MaintenanceState {
             }
             return new MaintenanceState(disk, path, VolumeServerState.parseFrom(content.flip()));
         } catch (IOException unreadable) {
-            throw new IOException("cannot parse " + path + " (" + unreadable.getMessage() + "); delete it to clear maintenance mode",
+            throw new IOException(
+                    "cannot parse " + path + " (" + unreadable.getMessage() + "); delete it to clear maintenance mode",
                     unreadable);
         }
     }
@@ -63,9 +64,12 @@ public final class MaintenanceState {
      */
     synchronized VolumeServerState change(VolumeServerState wanted) throws StatusException, IOException {
         if (wanted.getVersion() != state.getVersion()) {
-            throw failed("version mismatch: the state is at version " + Integer.toUnsignedString(state.getVersion()) + ", but the request expected " + Integer.toUnsignedString(wanted.getVersion()) + "; fetch the state and retry");
+            throw failed("version mismatch: the state is at version " + Integer.toUnsignedString(state.getVersion())
+                    + ", but the request expected " + Integer.toUnsignedString(wanted.getVersion())
+                    + "; fetch the state and retry");
         }
-        VolumeServerState next = wanted.toBuilder().setVersion(state.getVersion() + 1).build();
+        VolumeServerState next =
+                wanted.toBuilder().setVersion(state.getVersion() + 1).build();
         Path staged = path.resolveSibling(FILE + ".tmp");
         disk.delete(staged);
         try (DiskFile file = disk.open(staged, Open.CREATE_NEW)) {
@@ -80,6 +84,7 @@ public final class MaintenanceState {
 
     /** Throws if the server is in maintenance mode. Called before modifying volumes. */
     void checkNotInMaintenance() throws StatusException {
-        if (state.getMaintenance()) throw failed("this server is in maintenance mode; disable it with volumeServer.state -maintenanceOff");
+        if (state.getMaintenance())
+            throw failed("this server is in maintenance mode; disable it with volumeServer.state -maintenanceOff");
     }
 }

@@ -22,15 +22,19 @@ import org.slf4j.LoggerFactory;
  * @param self the address under which the master lists this server; empty before registration
  */
 public record MasterReadOnlyNotifier(
-        Store store, Supplier<Optional<ServerAddress>> master, Supplier<Optional<ServerAddress>> self, RpcChannels channels) {
+        Store store,
+        Supplier<Optional<ServerAddress>> master,
+        Supplier<Optional<ServerAddress>> self,
+        RpcChannels channels) {
     private static final Logger LOG = LoggerFactory.getLogger(MasterReadOnlyNotifier.class);
     private static final int DEADLINE_SECONDS = 5;
 
     void notifyMaster(VolumeId id, boolean readOnly) {
         Optional<ServerAddress> current = master.get();
         Optional<ServerAddress> own = self.get();
-        Optional<VolumeReport> volume =
-                store.report().volumes().stream().filter(report -> report.id().equals(id)).findFirst();
+        Optional<VolumeReport> volume = store.report().volumes().stream()
+                .filter(report -> report.id().equals(id))
+                .findFirst();
         if (current.isEmpty() || own.isEmpty() || volume.isEmpty()) return;
         VolumeReport report = volume.get();
         try {
@@ -48,8 +52,12 @@ public record MasterReadOnlyNotifier(
                             .setIsReadonly(readOnly)
                             .build());
         } catch (StatusRuntimeException failed) {
-            LOG.warn("failed to notify master {} that volume {} is {}; the next heartbeat will report it: {}", current.get(), id,
-                    readOnly ? "read-only" : "writable", GrpcStatusText.of(failed.getStatus()));
+            LOG.warn(
+                    "failed to notify master {} that volume {} is {}; the next heartbeat will report it: {}",
+                    current.get(),
+                    id,
+                    readOnly ? "read-only" : "writable",
+                    GrpcStatusText.of(failed.getStatus()));
         }
     }
 }

@@ -53,13 +53,17 @@ public final class NeedleRpcs {
 
     ReadNeedleBlobResponse read(ReadNeedleBlobRequest request) throws StatusException, IOException {
         RawRecord record = record(request.getVolumeId(), request.getOffset(), request.getSize());
-        return ReadNeedleBlobResponse.newBuilder().setNeedleBlob(UnsafeByteOperations.unsafeWrap(record.bytes())).build();
+        return ReadNeedleBlobResponse.newBuilder()
+                .setNeedleBlob(UnsafeByteOperations.unsafeWrap(record.bytes()))
+                .build();
     }
 
     ReadNeedleMetaResponse readMeta(ReadNeedleMetaRequest request) throws StatusException, IOException {
-        NeedleMetadata metadata = record(request.getVolumeId(), request.getOffset(), request.getSize()).metadata();
+        NeedleMetadata metadata = record(request.getVolumeId(), request.getOffset(), request.getSize())
+                .metadata();
         if (metadata.key().bits() != request.getNeedleId()) {
-            throw failed("read needle blob: found key " + metadata.key() + " at offset " + request.getOffset() + ", expected " + new NeedleKey(request.getNeedleId()));
+            throw failed("read needle blob: found key " + metadata.key() + " at offset " + request.getOffset()
+                    + ", expected " + new NeedleKey(request.getNeedleId()));
         }
         return ReadNeedleMetaResponse.newBuilder()
                 .setCookie(metadata.cookie().bits())
@@ -73,7 +77,8 @@ public final class NeedleRpcs {
     private RawRecord record(int id, long offset, int bodyBytes) throws StatusException, IOException {
         Volume volume = mounted(id);
         if (bodyBytes > MAX_BODY_BYTES) {
-            throw failed("read needle blob: " + bodyBytes + " bytes exceeds the message size limit of " + MAX_BODY_BYTES);
+            throw failed(
+                    "read needle blob: " + bodyBytes + " bytes exceeds the message size limit of " + MAX_BODY_BYTES);
         }
         try {
             return volume.records().recordAt(offset, bodyBytes).orElseThrow(() -> notFound(volume.id()));
@@ -89,19 +94,28 @@ public final class NeedleRpcs {
         RawRecord record;
         try {
             record = RawRecord.of(
-                    request.getNeedleBlob().asReadOnlyByteBuffer(), volume.version(), request.getSize(), SOURCE_NAME, 0);
+                    request.getNeedleBlob().asReadOnlyByteBuffer(),
+                    volume.version(),
+                    request.getSize(),
+                    SOURCE_NAME,
+                    0);
         } catch (CorruptRecordException corrupt) {
-            throw failed("write needle blob: not a valid record of " + request.getSize() + " bytes: " + corrupt.getMessage());
+            throw failed("write needle blob: not a valid record of " + request.getSize() + " bytes: "
+                    + corrupt.getMessage());
         }
         return switch (volume.append(key, record, Durability.PROCESS_DEATH)) {
             case AppendResult.Stored _, AppendResult.Unchanged _ -> WriteNeedleBlobResponse.getDefaultInstance();
-            case AppendResult.ReadOnly(var reason) -> throw failed("volume " + volume.id() + " is read-only: " + reason);
+            case AppendResult.ReadOnly(var reason) ->
+                throw failed("volume " + volume.id() + " is read-only: " + reason);
             case AppendResult.VolumeFull(var detail) -> throw failed("volume " + volume.id() + " is full: " + detail);
             case AppendResult.DiskFull(var detail) -> throw failed(detail);
             case AppendResult.Unmounted _ -> throw notFound(volume.id());
-            case AppendResult.Busy _ -> throw Status.RESOURCE_EXHAUSTED
-                    .withDescription("too many queued writes to volume " + volume.id() + "; retry later").asException();
-            case AppendResult.WrongCookie _ -> throw new IllegalStateException("unexpected cookie mismatch for a raw record");
+            case AppendResult.Busy _ ->
+                throw Status.RESOURCE_EXHAUSTED
+                        .withDescription("too many queued writes to volume " + volume.id() + "; retry later")
+                        .asException();
+            case AppendResult.WrongCookie _ ->
+                throw new IllegalStateException("unexpected cookie mismatch for a raw record");
         };
     }
 
@@ -109,7 +123,8 @@ public final class NeedleRpcs {
         VolumeId id = new VolumeId(request.getVolumeId());
         Volume volume = store.volume(id).orElseThrow(() -> volumeNotFound("volume not found: " + id));
         NeedleKey key = new NeedleKey(request.getNeedleId());
-        if (!(volume.find(key) instanceof FindResult.Hit hit)) throw failed("needle " + key + " not found in volume " + id);
+        if (!(volume.find(key) instanceof FindResult.Hit hit))
+            throw failed("needle " + key + " not found in volume " + id);
         try (FoundNeedle needle = hit.needle()) {
             NeedleMetadata metadata = needle.verify();
             if (metadata.isExpired(clock.instant().getEpochSecond() * EpochNanos.PER_SECOND)) {

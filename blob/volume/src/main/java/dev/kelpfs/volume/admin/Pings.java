@@ -23,7 +23,9 @@ import java.util.function.Supplier;
  * @param masters supplies the configured and discovered masters; must not block
  */
 public record Pings(
-        Supplier<List<ServerAddress>> masters, Supplier<Optional<ServerAddress>> currentMaster, RpcChannels channels,
+        Supplier<List<ServerAddress>> masters,
+        Supplier<Optional<ServerAddress>> currentMaster,
+        RpcChannels channels,
         InstantSource clock) {
     private static final int DEADLINE_SECONDS = 5;
 
@@ -41,7 +43,9 @@ public record Pings(
                     .ping(dev.kelpfs.wire.master.PingRequest.getDefaultInstance())
                     .getStartTimeNs();
         } catch (StatusRuntimeException failed) {
-            throw Status.UNKNOWN.withDescription("ping master " + target + ": " + GrpcStatusText.of(failed.getStatus())).asException();
+            throw Status.UNKNOWN
+                    .withDescription("ping master " + target + ": " + GrpcStatusText.of(failed.getStatus()))
+                    .asException();
         }
     }
 
@@ -53,11 +57,15 @@ public record Pings(
             Optional<ServerAddress> current = currentMaster.get();
             if (current.isPresent() && isTarget(current.get(), request)) return current.get();
         }
-        throw Status.INVALID_ARGUMENT.withDescription("cannot ping " + request.getTargetType() + " " + request.getTarget() + ": this server can only ping its own masters").asException();
+        throw Status.INVALID_ARGUMENT
+                .withDescription("cannot ping " + request.getTargetType() + " " + request.getTarget()
+                        + ": this server can only ping its own masters")
+                .asException();
     }
 
     private static boolean isTarget(ServerAddress master, PingRequest request) {
-        return request.getTarget().equals(master.http()) || request.getTarget().equals(master.toString())
+        return request.getTarget().equals(master.http())
+                || request.getTarget().equals(master.toString())
                 || request.getTarget().equals(master.withBothPorts());
     }
 

@@ -53,8 +53,13 @@ public final class ScrubRpcs {
      * @param stopping true during shutdown, when no further volumes are scrubbed
      */
     public ScrubRpcs(
-            Store store, long bytesPerSecond, ReadOnlyMarker marks, BooleanSupplier stopping, RecordHealing healing,
-            ScrubMetrics metrics, Ticker ticker) {
+            Store store,
+            long bytesPerSecond,
+            ReadOnlyMarker marks,
+            BooleanSupplier stopping,
+            RecordHealing healing,
+            ScrubMetrics metrics,
+            Ticker ticker) {
         this.store = store;
         this.scrub = new Scrub(ticker, Sleeper.sleeping());
         this.bytesPerSecond = bytesPerSecond;
@@ -69,18 +74,21 @@ public final class ScrubRpcs {
      *
      * @param cancelled polled to detect cancellation
      */
-    ScrubVolumeResponse scrub(ScrubVolumeRequest request, BooleanSupplier cancelled) throws StatusException, IOException {
+    ScrubVolumeResponse scrub(ScrubVolumeRequest request, BooleanSupplier cancelled)
+            throws StatusException, IOException {
         ScrubDepth depth = switch (request.getMode()) {
             case INDEX -> ScrubDepth.INDEX;
             case LOCAL, FULL -> ScrubDepth.RECORDS;
-            case UNKNOWN, CHECKSUM, UNRECOGNIZED -> throw failed("unsupported volume scrub mode " + request.getModeValue()
-                    + "; expected INDEX, LOCAL or FULL");
+            case UNKNOWN, CHECKSUM, UNRECOGNIZED ->
+                throw failed(
+                        "unsupported volume scrub mode " + request.getModeValue() + "; expected INDEX, LOCAL or FULL");
         };
         List<Volume> volumes = volumes(request);
         return threads.run("kelp-scrub", () -> {
             Findings findings = new Findings();
             for (Volume volume : volumes) {
-                if (!scrub(volume, depth, () -> cancelled.getAsBoolean() || stopping.getAsBoolean(), findings)) continue;
+                if (!scrub(volume, depth, () -> cancelled.getAsBoolean() || stopping.getAsBoolean(), findings))
+                    continue;
                 metrics.foundCorrupt(request.getMode().name());
                 if (request.getMarkBrokenVolumesReadonly()) mark(volume, findings);
             }
@@ -91,8 +99,14 @@ public final class ScrubRpcs {
 
     private List<Volume> volumes(ScrubVolumeRequest request) throws StatusException {
         List<VolumeId> ids = request.getVolumeIdsCount() > 0
-                ? request.getVolumeIdsList().stream().distinct().map(VolumeId::new).toList()
-                : store.report().volumes().stream().map(VolumeReport::id).distinct().toList();
+                ? request.getVolumeIdsList().stream()
+                        .distinct()
+                        .map(VolumeId::new)
+                        .toList()
+                : store.report().volumes().stream()
+                        .map(VolumeReport::id)
+                        .distinct()
+                        .toList();
         List<Volume> volumes = new ArrayList<>();
         for (VolumeId id : ids) {
             Optional<Volume> volume = store.volume(id);
@@ -103,7 +117,8 @@ public final class ScrubRpcs {
     }
 
     /** Scrubs one volume and returns whether it is corrupt. */
-    private boolean scrub(Volume volume, ScrubDepth depth, BooleanSupplier cancelled, Findings findings) throws StatusException {
+    private boolean scrub(Volume volume, ScrubDepth depth, BooleanSupplier cancelled, Findings findings)
+            throws StatusException {
         ScrubResult result;
         try {
             result = scrub.run(volume, depth, bytesPerSecond, cancelled);
@@ -114,13 +129,16 @@ public final class ScrubRpcs {
             case ScrubResult.Scrubbed scrubbed -> {
                 findings.add(volume, scrubbed);
                 int healed = healing.heal(volume, scrubbed.corruptKeys());
-                if (healed > 0) findings.detail("volume " + volume.id() + ": restored " + healed + " files from other replicas");
+                if (healed > 0)
+                    findings.detail("volume " + volume.id() + ": restored " + healed + " files from other replicas");
                 yield scrubbed.problems() > 0;
             }
             // The volume was moved or deleted during the scrub.
             case ScrubResult.Unmounted _ -> false;
             case ScrubResult.Cancelled _ ->
-                throw Status.CANCELLED.withDescription("scrub cancelled at volume " + volume.id()).asException();
+                throw Status.CANCELLED
+                        .withDescription("scrub cancelled at volume " + volume.id())
+                        .asException();
         };
     }
 
@@ -129,7 +147,8 @@ public final class ScrubRpcs {
             marks.set(volume, false, true);
             findings.detail("volume " + volume.id() + " is now read-only");
         } catch (IOException failed) {
-            throw failed("volume " + volume.id() + " is corrupt, and its read-only mark could not be persisted: " + failed.getMessage());
+            throw failed("volume " + volume.id() + " is corrupt, and its read-only mark could not be persisted: "
+                    + failed.getMessage());
         }
     }
 
@@ -138,9 +157,13 @@ public final class ScrubRpcs {
         private final ScrubVolumeResponse.Builder message = ScrubVolumeResponse.newBuilder();
 
         void add(Volume volume, ScrubResult.Scrubbed scrubbed) {
-            message.setTotalVolumes(message.getTotalVolumes() + 1).setTotalFiles(message.getTotalFiles() + scrubbed.files());
+            message.setTotalVolumes(message.getTotalVolumes() + 1)
+                    .setTotalFiles(message.getTotalFiles() + scrubbed.files());
             if (scrubbed.problems() == 0) return;
-            LOG.error("scrub found {} problems in volume {}; first: {}", scrubbed.problems(), volume.id(),
+            LOG.error(
+                    "scrub found {} problems in volume {}; first: {}",
+                    scrubbed.problems(),
+                    volume.id(),
                     scrubbed.details().getFirst());
             message.addBrokenVolumeIds(volume.id().bits());
             for (String each : scrubbed.details()) detail("volume " + volume.id() + ": " + each);

@@ -39,17 +39,23 @@ public final class SettingsService extends VolumeServerGrpc.VolumeServerImplBase
 
     @Override
     public void getState(GetStateRequest request, StreamObserver<GetStateResponse> out) {
-        respond(out, () -> GetStateResponse.newBuilder().setState(state.current()).build());
+        respond(
+                out,
+                () -> GetStateResponse.newBuilder().setState(state.current()).build());
     }
 
     @Override
     public void setState(SetStateRequest request, StreamObserver<SetStateResponse> out) {
-        respond(out, () -> SetStateResponse.newBuilder()
-                .setState(request.hasState() ? state.change(request.getState()) : state.current()).build());
+        respond(
+                out,
+                () -> SetStateResponse.newBuilder()
+                        .setState(request.hasState() ? state.change(request.getState()) : state.current())
+                        .build());
     }
 
     @Override
-    public void volumeConsolidateIndex(VolumeConsolidateIndexRequest request, StreamObserver<VolumeConsolidateIndexResponse> out) {
+    public void volumeConsolidateIndex(
+            VolumeConsolidateIndexRequest request, StreamObserver<VolumeConsolidateIndexResponse> out) {
         respond(out, () -> {
             VolumeId id = new VolumeId(request.getVolumeId());
             if (!store.moveIndex(id)) throw volumeNotFound("volume " + id + " not found on disk");
@@ -60,7 +66,11 @@ public final class SettingsService extends VolumeServerGrpc.VolumeServerImplBase
     /** Changes a volume's replication. Errors are reported in the response, as in SeaweedFS. */
     @Override
     public void volumeConfigure(VolumeConfigureRequest request, StreamObserver<VolumeConfigureResponse> out) {
-        respond(out, () -> VolumeConfigureResponse.newBuilder().setError(configure(request)).build());
+        respond(
+                out,
+                () -> VolumeConfigureResponse.newBuilder()
+                        .setError(configure(request))
+                        .build());
     }
 
     private String configure(VolumeConfigureRequest request) {

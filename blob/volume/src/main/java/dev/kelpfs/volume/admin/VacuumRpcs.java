@@ -80,32 +80,42 @@ public final class VacuumRpcs {
      *
      * @param cancelled polled to detect cancellation
      */
-    void compact(VacuumVolumeCompactRequest request, Consumer<VacuumVolumeCompactResponse> progress, BooleanSupplier cancelled)
+    void compact(
+            VacuumVolumeCompactRequest request,
+            Consumer<VacuumVolumeCompactResponse> progress,
+            BooleanSupplier cancelled)
             throws StatusException, IOException {
         Volume volume = mounted(request.getVolumeId());
-        CompactOptions options =
-                CompactOptions.DEFAULT.preallocating(Math.max(0, request.getPreallocate())).withRateLimit(bytesPerSecond);
+        CompactOptions options = CompactOptions.DEFAULT
+                .preallocating(Math.max(0, request.getPreallocate()))
+                .withRateLimit(bytesPerSecond);
         long startNanos = ticker.nanos();
         boolean done = false;
         CompactResult result;
         try {
-            result = threads.run(threadName(volume), () -> vacuum.compact(volume, options, new Reporter(progress, cancelled)));
+            result = threads.run(
+                    threadName(volume), () -> vacuum.compact(volume, options, new Reporter(progress, cancelled)));
             done = result instanceof CompactResult.Compacted;
         } finally {
             metrics.compacted(done, ticker.nanos() - startNanos);
         }
         switch (result) {
-            case CompactResult.Compacted(long copied, long expired, long dropped, long datBytes) -> LOG.debug(
-                    "compacted volume {} to {} bytes and {} files", volume.id(), datBytes, copied);
+            case CompactResult.Compacted(long copied, long expired, long dropped, long datBytes) ->
+                LOG.debug("compacted volume {} to {} bytes and {} files", volume.id(), datBytes, copied);
             case CompactResult.AlreadyRunning _ ->
-                throw failed("volume " + volume.id() + " is already being vacuumed by another caller; retry when that finishes");
-            case CompactResult.Rejected(var reason) -> throw failed("cannot compact volume " + volume.id() + ": " + reason);
+                throw failed("volume " + volume.id()
+                        + " is already being vacuumed by another caller; retry when that finishes");
+            case CompactResult.Rejected(var reason) ->
+                throw failed("cannot compact volume " + volume.id() + ": " + reason);
             case CompactResult.NoSpace(var detail) -> throw failed("not enough free space: " + detail);
             case CompactResult.Unreadable(long keyBits, var detail) ->
                 throw failed("cannot compact volume " + volume.id() + ": " + detail);
             case CompactResult.Cancelled _ ->
-                throw Status.CANCELLED.withDescription("vacuum of volume " + volume.id() + " was cancelled").asException();
-            case CompactResult.Unmounted _ -> throw volumeNotFound("volume " + volume.id() + " was unmounted concurrently, not found");
+                throw Status.CANCELLED
+                        .withDescription("vacuum of volume " + volume.id() + " was cancelled")
+                        .asException();
+            case CompactResult.Unmounted _ ->
+                throw volumeNotFound("volume " + volume.id() + " was unmounted concurrently, not found");
         }
     }
 
@@ -116,7 +126,8 @@ public final class VacuumRpcs {
      */
     VacuumVolumeCommitResponse commit(VacuumVolumeCommitRequest request) throws StatusException, IOException {
         Volume volume = mounted(request.getVolumeId());
-        if (stopping.getAsBoolean()) throw failed("server is shutting down; volume " + volume.id() + " was left unchanged");
+        if (stopping.getAsBoolean())
+            throw failed("server is shutting down; volume " + volume.id() + " was left unchanged");
         long startNanos = ticker.nanos();
         boolean done = false;
         CommitResult result;
@@ -128,9 +139,13 @@ public final class VacuumRpcs {
         }
         return switch (result) {
             case CommitResult.Committed(boolean wasReadOnly, long datBytes, int revision) ->
-                VacuumVolumeCommitResponse.newBuilder().setIsReadOnly(wasReadOnly).setVolumeSize(datBytes).build();
+                VacuumVolumeCommitResponse.newBuilder()
+                        .setIsReadOnly(wasReadOnly)
+                        .setVolumeSize(datBytes)
+                        .build();
             case CommitResult.NothingCompacted(var detail) -> throw failed(detail);
-            case CommitResult.StillRunning _ -> throw failed("volume " + volume.id() + " is still being compacted; retry later");
+            case CommitResult.StillRunning _ ->
+                throw failed("volume " + volume.id() + " is still being compacted; retry later");
             case CommitResult.Rejected(var reason) -> throw failed(reason);
             case CommitResult.Outpaced(var detail) -> throw failed(detail);
             case CommitResult.Unreadable(long keyBits, var detail) -> throw failed(detail);
@@ -166,7 +181,9 @@ public final class VacuumRpcs {
             reportedBytes = sourceBytes;
             double load = Math.max(0, MACHINE.getSystemLoadAverage()) / MACHINE.getAvailableProcessors();
             progress.accept(VacuumVolumeCompactResponse.newBuilder()
-                    .setProcessedBytes(sourceBytes).setLoadAvg1M((float) load).build());
+                    .setProcessedBytes(sourceBytes)
+                    .setLoadAvg1M((float) load)
+                    .build());
         }
 
         @Override

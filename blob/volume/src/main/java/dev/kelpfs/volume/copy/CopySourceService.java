@@ -77,7 +77,8 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
     }
 
     @Override
-    public void readVolumeFileStatus(ReadVolumeFileStatusRequest request, StreamObserver<ReadVolumeFileStatusResponse> out) {
+    public void readVolumeFileStatus(
+            ReadVolumeFileStatusRequest request, StreamObserver<ReadVolumeFileStatusResponse> out) {
         respond(out, () -> {
             Volume volume = mounted(request.getVolumeId());
             // Both lengths must be from the same instant, or the copy could have index rows without records.
@@ -85,9 +86,11 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
                 VolumeStats numbers = volume.numbers();
                 return ReadVolumeFileStatusResponse.newBuilder()
                         .setVolumeId(volume.id().bits())
-                        .setDatFileSize(Math.min(files.found().dat(), files.expected().dat()))
+                        .setDatFileSize(
+                                Math.min(files.found().dat(), files.expected().dat()))
                         .setDatFileTimestampSeconds(numbers.modifiedEpochSeconds())
-                        .setIdxFileSize(Math.min(files.found().idx(), files.expected().idx()))
+                        .setIdxFileSize(
+                                Math.min(files.found().idx(), files.expected().idx()))
                         .setIdxFileTimestampSeconds(numbers.modifiedEpochSeconds())
                         .setFileCount(numbers.files())
                         .setCompactionRevision(files.revision())
@@ -108,30 +111,36 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
         StreamingResponse<CopyFileResponse> response = new StreamingResponse<>(out);
         Metadata trailers = ResponseTrailers.current();
         try {
-            threads.start("kelp-copy-" + new VolumeId(request.getVolumeId()), () -> complete(out, () -> {
-                Optional<SourceFile> file = SourceFile.open(store, disk, request);
-                if (file.isEmpty()) return file;
-                try (SourceFile source = file.get()) {
-                    send(source, request.getStopOffset(), response, trailers);
-                }
-                return file;
-            }));
+            threads.start(
+                    "kelp-copy-" + new VolumeId(request.getVolumeId()),
+                    () -> complete(out, () -> {
+                        Optional<SourceFile> file = SourceFile.open(store, disk, request);
+                        if (file.isEmpty()) return file;
+                        try (SourceFile source = file.get()) {
+                            send(source, request.getStopOffset(), response, trailers);
+                        }
+                        return file;
+                    }));
         } catch (StatusException busy) {
             out.onError(busy);
         }
     }
 
     @Override
-    public void volumeIncrementalCopy(VolumeIncrementalCopyRequest request, StreamObserver<VolumeIncrementalCopyResponse> out) {
+    public void volumeIncrementalCopy(
+            VolumeIncrementalCopyRequest request, StreamObserver<VolumeIncrementalCopyResponse> out) {
         StreamingResponse<VolumeIncrementalCopyResponse> response = new StreamingResponse<>(out);
         stream(request.getVolumeId(), out, volume -> {
-            try (AppendedRecords records = volume.records().appendedAfter(request.getSinceNs()).orElseThrow(() -> notFound(volume.id()))) {
+            try (AppendedRecords records =
+                    volume.records().appendedAfter(request.getSinceNs()).orElseThrow(() -> notFound(volume.id()))) {
                 ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, records.end() - records.from()));
                 for (long at = records.from(); at < records.end(); at += piece.limit()) {
                     piece.clear().limit((int) Math.min(piece.capacity(), records.end() - at));
                     while (piece.hasRemaining()) records.read(piece, at + piece.position());
                     ByteString content = UnsafeByteOperations.unsafeWrap(piece.flip());
-                    response.send(VolumeIncrementalCopyResponse.newBuilder().setFileContent(content).build());
+                    response.send(VolumeIncrementalCopyResponse.newBuilder()
+                            .setFileContent(content)
+                            .build());
                 }
             }
         });
@@ -140,8 +149,11 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
     @Override
     public void volumeTailSender(VolumeTailSenderRequest request, StreamObserver<VolumeTailSenderResponse> out) {
         StreamingResponse<VolumeTailSenderResponse> response = new StreamingResponse<>(out);
-        stream(request.getVolumeId(), out, volume ->
-                new TailSender(volume, request.getSinceNs(), response, Sleeper.sleeping()).run(request.getIdleTimeoutSeconds()));
+        stream(
+                request.getVolumeId(),
+                out,
+                volume -> new TailSender(volume, request.getSinceNs(), response, Sleeper.sleeping())
+                        .run(request.getIdleTimeoutSeconds()));
     }
 
     /** Streams the response for one call; throws if the volume cannot be read. */
@@ -152,11 +164,13 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
 
     private void stream(int volumeId, StreamObserver<?> out, VolumeSender sender) {
         try {
-            threads.start("kelp-copy-" + new VolumeId(volumeId), () -> complete(out, () -> {
-                Volume volume = mounted(volumeId);
-                sender.from(volume);
-                return volume;
-            }));
+            threads.start(
+                    "kelp-copy-" + new VolumeId(volumeId),
+                    () -> complete(out, () -> {
+                        Volume volume = mounted(volumeId);
+                        sender.from(volume);
+                        return volume;
+                    }));
         } catch (StatusException busy) {
             out.onError(busy);
         }
@@ -167,13 +181,14 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
      *
      * @param stopOffset the unsigned, exclusive end offset
      */
-    private static void send(SourceFile source, long stopOffset, StreamingResponse<CopyFileResponse> response, Metadata trailers)
+    private static void send(
+            SourceFile source, long stopOffset, StreamingResponse<CopyFileResponse> response, Metadata trailers)
             throws IOException {
         long end = Long.compareUnsigned(stopOffset, source.bytes()) < 0 ? stopOffset : source.bytes();
         FileChecksum checksum = new FileChecksum();
         ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, end));
-        CopyFileResponse.Builder message = CopyFileResponse.newBuilder()
-                .setModifiedTsNs(source.modifiedEpochSeconds() * EpochNanos.PER_SECOND);
+        CopyFileResponse.Builder message =
+                CopyFileResponse.newBuilder().setModifiedTsNs(source.modifiedEpochSeconds() * EpochNanos.PER_SECOND);
         if (end == 0) response.send(message.build());
         for (long at = 0; at < end; at += piece.limit()) {
             piece.clear().limit((int) Math.min(piece.capacity(), end - at));
@@ -189,7 +204,8 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
     private static void fill(SourceFile source, ByteBuffer piece, long at) throws IOException {
         while (piece.hasRemaining()) {
             if (source.file().read(piece, at + piece.position()) < 0) {
-                throw new IOException("file was truncated during the copy: ends at " + (at + piece.position()) + ", expected " + source.bytes() + " bytes");
+                throw new IOException("file was truncated during the copy: ends at " + (at + piece.position())
+                        + ", expected " + source.bytes() + " bytes");
             }
         }
     }

@@ -59,15 +59,28 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
      * @param bytesPerSecond the default rate limit for requests that do not specify one; 0 for none
      */
     public static CopyTargetService of(
-            Store store, StagedVolumes staged, Disk disk, RpcChannels channels, Ticker ticker, Runnable volumesChanged,
-            ReplicaLocator locations, long bytesPerSecond) {
+            Store store,
+            StagedVolumes staged,
+            Disk disk,
+            RpcChannels channels,
+            Ticker ticker,
+            Runnable volumesChanged,
+            ReplicaLocator locations,
+            long bytesPerSecond) {
         VolumeCopier copier = new VolumeCopier(store, channels, new FileFetcher(disk, channels, ticker), ticker);
-        return new CopyTargetService(store, staged, disk, copier, new TailReceiver(channels), volumesChanged, locations, bytesPerSecond);
+        return new CopyTargetService(
+                store, staged, disk, copier, new TailReceiver(channels), volumesChanged, locations, bytesPerSecond);
     }
 
     private CopyTargetService(
-            Store store, StagedVolumes staged, Disk disk, VolumeCopier copier, TailReceiver tailReceiver, Runnable volumesChanged,
-            ReplicaLocator locations, long bytesPerSecond) {
+            Store store,
+            StagedVolumes staged,
+            Disk disk,
+            VolumeCopier copier,
+            TailReceiver tailReceiver,
+            Runnable volumesChanged,
+            ReplicaLocator locations,
+            long bytesPerSecond) {
         this.store = store;
         this.staged = staged;
         this.disk = disk;
@@ -84,17 +97,21 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
         VolumeId id = new VolumeId(request.getVolumeId());
         try {
             VolumeCopier.CopyParameters parameters = copyParameters(request);
-            threads.start("kelp-copy-in-" + id, () -> complete(out, () -> {
-                try {
-                    Volume copy = copier.copy(parameters, new Reporter(response), response::isCancelled);
-                    LOG.info("copied {} from {}", copy, parameters.source());
-                    response.send(VolumeCopyResponse.newBuilder().setLastAppendAtNs(copy.records().lastAppendEpochNanos()).build());
-                    return copy;
-                } finally {
-                    locations.invalidate(id);
-                    volumesChanged.run();
-                }
-            }));
+            threads.start(
+                    "kelp-copy-in-" + id,
+                    () -> complete(out, () -> {
+                        try {
+                            Volume copy = copier.copy(parameters, new Reporter(response), response::isCancelled);
+                            LOG.info("copied {} from {}", copy, parameters.source());
+                            response.send(VolumeCopyResponse.newBuilder()
+                                    .setLastAppendAtNs(copy.records().lastAppendEpochNanos())
+                                    .build());
+                            return copy;
+                        } finally {
+                            locations.invalidate(id);
+                            volumesChanged.run();
+                        }
+                    }));
         } catch (StatusException rejected) {
             out.onError(rejected);
         }
@@ -106,14 +123,21 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
         VolumeId id = new VolumeId(request.getVolumeId());
         try {
             ServerAddress source = address(request.getSourceVolumeServer());
-            threads.start("kelp-follow-" + id, () -> complete(out, () -> {
-                Volume volume = store.volume(id).orElseThrow(() -> volumeNotFound("receiver not found volume " + id));
-                long changes = tailReceiver.follow(volume, source, request.getSinceNs(), request.getIdleTimeoutSeconds(),
-                        response::isCancelled);
-                LOG.debug("{} applied {} changes from {}", volume, changes, source);
-                response.send(VolumeTailReceiverResponse.getDefaultInstance());
-                return volume;
-            }));
+            threads.start(
+                    "kelp-follow-" + id,
+                    () -> complete(out, () -> {
+                        Volume volume =
+                                store.volume(id).orElseThrow(() -> volumeNotFound("receiver not found volume " + id));
+                        long changes = tailReceiver.follow(
+                                volume,
+                                source,
+                                request.getSinceNs(),
+                                request.getIdleTimeoutSeconds(),
+                                response::isCancelled);
+                        LOG.debug("{} applied {} changes from {}", volume, changes, source);
+                        response.send(VolumeTailReceiverResponse.getDefaultInstance());
+                        return volume;
+                    }));
         } catch (StatusException rejected) {
             out.onError(rejected);
         }
@@ -134,7 +158,9 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
 
     private VolumeCopier.CopyParameters copyParameters(VolumeCopyRequest request) throws StatusException {
         try {
-            Optional<DiskType> type = Optional.of(request.getDiskType()).filter(text -> !text.isEmpty()).map(DiskType::new);
+            Optional<DiskType> type = Optional.of(request.getDiskType())
+                    .filter(text -> !text.isEmpty())
+                    .map(DiskType::new);
             long limit = request.getIoBytePerSecond() > 0 ? request.getIoBytePerSecond() : bytesPerSecond;
             return new VolumeCopier.CopyParameters(
                     new VolumeId(request.getVolumeId()), address(request.getSourceDataNode()), type, limit);
@@ -156,7 +182,8 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
         public void accept(long bytes) {
             if (bytes - reportedBytes < PROGRESS_INTERVAL_BYTES) return;
             reportedBytes = bytes;
-            response.offer(VolumeCopyResponse.newBuilder().setProcessedBytes(bytes).build());
+            response.offer(
+                    VolumeCopyResponse.newBuilder().setProcessedBytes(bytes).build());
         }
     }
 }

@@ -11,7 +11,8 @@ import java.util.zip.CRC32C;
  * {@code kelp-file-crc32c}. SeaweedFS neither sends nor checks it. Not thread-safe.
  */
 final class FileChecksum {
-    private static final Metadata.Key<String> TRAILER = Metadata.Key.of("kelp-file-crc32c", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> TRAILER =
+            Metadata.Key.of("kelp-file-crc32c", Metadata.ASCII_STRING_MARSHALLER);
 
     private final CRC32C sum = new CRC32C();
 

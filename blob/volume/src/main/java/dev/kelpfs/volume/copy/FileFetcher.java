@@ -86,7 +86,8 @@ public final class FileFetcher {
      * @return empty if the source has no such file and the request allows that
      * @throws IOException if the source rejects or aborts the call, on a disk error, or on a checksum mismatch
      */
-    public Optional<Fetched> fetch(ServerAddress source, CopyFileRequest request, Path target, Transfer transfer) throws IOException {
+    public Optional<Fetched> fetch(ServerAddress source, CopyFileRequest request, Path target, Transfer transfer)
+            throws IOException {
         boolean complete = false;
         try {
             Optional<Fetched> fetched = receive(source, request, target, transfer);
@@ -94,13 +95,17 @@ public final class FileFetcher {
             return fetched;
         } catch (StatusRuntimeException failed) {
             check(transfer.cancelled);
-            throw new IOException("failed to copy " + target.getFileName() + " from " + source + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new IOException(
+                    "failed to copy " + target.getFileName() + " from " + source + ": "
+                            + GrpcStatusText.of(failed.getStatus()),
+                    failed);
         } finally {
             if (!complete) disk.delete(target);
         }
     }
 
-    private Optional<Fetched> receive(ServerAddress source, CopyFileRequest request, Path target, Transfer transfer) throws IOException {
+    private Optional<Fetched> receive(ServerAddress source, CopyFileRequest request, Path target, Transfer transfer)
+            throws IOException {
         AtomicReference<Metadata> headers = new AtomicReference<>();
         AtomicReference<Metadata> trailers = new AtomicReference<>(new Metadata());
         Context.CancellableContext call = Context.current().withCancellation();
@@ -119,7 +124,9 @@ public final class FileFetcher {
                 String found = check.finish(bytes);
                 Optional<String> expected = FileChecksum.in(Objects.requireNonNull(trailers.get()));
                 if (expected.isPresent() && !found.equals(expected.get())) {
-                    throw new IOException("checksum mismatch copying " + target.getFileName() + " from " + source + ": got " + found + ", expected " + expected.get() + "; check the disks and memory of both servers");
+                    throw new IOException(
+                            "checksum mismatch copying " + target.getFileName() + " from " + source + ": got " + found
+                                    + ", expected " + expected.get() + "; check the disks and memory of both servers");
                 }
                 if (modified > 0) disk.setModified(target, modified);
                 return Optional.of(new Fetched(bytes, modified, found, expected.isPresent()));
@@ -131,7 +138,11 @@ public final class FileFetcher {
     }
 
     private static long write(
-            CopyFileResponse first, Iterator<CopyFileResponse> more, DiskFile file, WrittenFileCheck check, Transfer transfer)
+            CopyFileResponse first,
+            Iterator<CopyFileResponse> more,
+            DiskFile file,
+            WrittenFileCheck check,
+            Transfer transfer)
             throws IOException {
         long bytes = 0;
         CopyFileResponse piece = first;
@@ -159,7 +170,8 @@ public final class FileFetcher {
         Context before = call.attach();
         try {
             Iterator<CopyFileResponse> pieces = VolumeServerGrpc.newBlockingStub(channels.to(source))
-                    .withDeadlineAfter(MAX_HOURS, TimeUnit.HOURS).copyFile(request);
+                    .withDeadlineAfter(MAX_HOURS, TimeUnit.HOURS)
+                    .copyFile(request);
             while (pieces.hasNext()) {
                 ByteString piece = pieces.next().getFileContent();
                 piece.asReadOnlyByteBufferList().forEach(sum::add);
@@ -168,7 +180,8 @@ public final class FileFetcher {
             }
             return sum.text();
         } catch (StatusRuntimeException failed) {
-            throw new IOException("failed to re-read a file from " + source + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new IOException(
+                    "failed to re-read a file from " + source + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         } finally {
             call.detach(before);
             call.cancel(null);

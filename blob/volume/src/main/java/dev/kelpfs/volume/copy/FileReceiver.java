@@ -93,17 +93,27 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
         if (!SUFFIX.matcher(info.getExt()).matches()) {
             problem = "extension must be a dot followed by letters or digits, got \"" + info.getExt() + "\"";
         } else if (info.getIsEcVolume()) {
-            if (store.shards().volume(name.id()).isPresent()) problem = "ec volume " + name.id() + " is mounted; unmount it first";
-            else if (info.getDiskId() < 0 || info.getDiskId() >= store.shards().disks()) problem = "invalid disk_id " + info.getDiskId();
-            else return Optional.of(store.shards().directoryFor(name, diskId(info)).resolve(name + info.getExt()));
+            if (store.shards().volume(name.id()).isPresent())
+                problem = "ec volume " + name.id() + " is mounted; unmount it first";
+            else if (info.getDiskId() < 0 || info.getDiskId() >= store.shards().disks())
+                problem = "invalid disk_id " + info.getDiskId();
+            else
+                return Optional.of(
+                        store.shards().directoryFor(name, diskId(info)).resolve(name + info.getExt()));
         } else {
             Optional<Volume> volume = store.volume(name.id());
             if (volume.isEmpty() && !info.getDiskType().isEmpty()) {
-                return Optional.of(staged.stagingPath(name, info.getExt(), new DiskType(info.getDiskType()), info.getFileSize()));
+                return Optional.of(
+                        staged.stagingPath(name, info.getExt(), new DiskType(info.getDiskType()), info.getFileSize()));
             }
             if (volume.isEmpty()) problem = "not found volume id " + name.id();
-            else if (IN_USE.contains(info.getExt())) problem = "volume " + name.id() + " is mounted and its " + info.getExt() + " file is in use";
-            else return Optional.of(volume.get().files().dataDirectory().resolve(volume.get().files().name() + info.getExt()));
+            else if (IN_USE.contains(info.getExt()))
+                problem = "volume " + name.id() + " is mounted and its " + info.getExt() + " file is in use";
+            else
+                return Optional.of(volume.get()
+                        .files()
+                        .dataDirectory()
+                        .resolve(volume.get().files().name() + info.getExt()));
         }
         return Optional.empty();
     }

@@ -19,8 +19,8 @@ import dev.kelpfs.storage.volume.DataHashScan;
 import dev.kelpfs.storage.volume.DeleteResult;
 import dev.kelpfs.storage.volume.ReadOnlyCause;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeStats;
 import dev.kelpfs.storage.volume.VolumeRecords.IndexState;
+import dev.kelpfs.storage.volume.VolumeStats;
 import dev.kelpfs.volume.grpc.CallResponses;
 import dev.kelpfs.volume.grpc.LongTaskThreads;
 import dev.kelpfs.wire.kelp.ChecksumsRequest;
@@ -70,8 +70,13 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     @Override
     public void digests(VolumeDigestsRequest request, StreamObserver<VolumeDigestsResponse> out) {
         respond(out, () -> {
-            List<Volume> volumes = request.getVolumeIdsCount() == 0 ? store.volumes()
-                    : request.getVolumeIdsList().stream().map(VolumeId::new).map(store::volume).flatMap(Optional::stream).toList();
+            List<Volume> volumes = request.getVolumeIdsCount() == 0
+                    ? store.volumes()
+                    : request.getVolumeIdsList().stream()
+                            .map(VolumeId::new)
+                            .map(store::volume)
+                            .flatMap(Optional::stream)
+                            .toList();
             VolumeDigestsResponse.Builder response = VolumeDigestsResponse.newBuilder();
             if (request.getRequireDataHash()) {
                 threads.run("kelp-data-hash", () -> {
@@ -81,7 +86,8 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
             }
             for (Volume volume : volumes) {
                 // Omit a volume whose file has disappeared, so that another replica can replace it.
-                if (!volume.readOnly().has(ReadOnlyCause.VANISHED)) response.addVolumes(message(volume, request.getVolumeIdsCount() > 0));
+                if (!volume.readOnly().has(ReadOnlyCause.VANISHED))
+                    response.addVolumes(message(volume, request.getVolumeIdsCount() > 0));
             }
             return response.build();
         });
@@ -89,7 +95,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
 
     private void complete(Volume volume) throws IOException {
         for (int attempt = 0; attempt < 3; attempt++) {
-            if (DataHashScan.complete(volume, rate(() -> { }))) return;
+            if (DataHashScan.complete(volume, rate(() -> {}))) return;
         }
     }
 
@@ -103,19 +109,25 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
         try {
             Volume volume = store.volume(new VolumeId(request.getVolumeId()))
                     .orElseThrow(() -> volumeNotFound("no volume with id " + request.getVolumeId()));
-            threads.start("kelp-checksums", () -> CallResponses.complete(out, () -> {
-                ChecksumsResponse.Builder files = ChecksumsResponse.newBuilder();
-                DataHashScan.visit(volume, request.getGroupsList()::contains, rate(() -> {
-                    if (response.isCancelled()) throw new WorkCancelledException();
-                }), (keyBits, entry, checksum) -> {
-                    files.addKeys(keyBits).addEntries(entry).addChecksums(checksum);
-                    if (files.getKeysCount() < FILES_PER_MESSAGE) return;
-                    response.send(files.build());
-                    files.clear();
-                });
-                response.send(files.build());
-                return volume;
-            }));
+            threads.start(
+                    "kelp-checksums",
+                    () -> CallResponses.complete(out, () -> {
+                        ChecksumsResponse.Builder files = ChecksumsResponse.newBuilder();
+                        DataHashScan.visit(
+                                volume,
+                                request.getGroupsList()::contains,
+                                rate(() -> {
+                                    if (response.isCancelled()) throw new WorkCancelledException();
+                                }),
+                                (keyBits, entry, checksum) -> {
+                                    files.addKeys(keyBits).addEntries(entry).addChecksums(checksum);
+                                    if (files.getKeysCount() < FILES_PER_MESSAGE) return;
+                                    response.send(files.build());
+                                    files.clear();
+                                });
+                        response.send(files.build());
+                        return volume;
+                    }));
         } catch (StatusException rejected) {
             out.onError(rejected);
         }
@@ -129,7 +141,9 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
             if (request.getKey() == 0) throw failed("key must not be 0");
             NeedleKey key = new NeedleKey(request.getKey());
             IndexState expected = new IndexState(request.getExpectedRevision(), request.getExpectedEntry());
-            boolean changed = request.getRecord().isEmpty() ? delete(volume, key, expected) : store(volume, key, expected, request);
+            boolean changed = request.getRecord().isEmpty()
+                    ? delete(volume, key, expected)
+                    : store(volume, key, expected, request);
             return RecordChangeResult.newBuilder().setChanged(changed).build();
         });
     }
@@ -138,20 +152,30 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
             throws IOException, StatusException {
         RawRecord record;
         try {
-            record = RawRecord.of(request.getRecord().asReadOnlyByteBuffer(), volume.version(), request.getBodyBytes(), SOURCE_NAME, 0);
+            record = RawRecord.of(
+                    request.getRecord().asReadOnlyByteBuffer(),
+                    volume.version(),
+                    request.getBodyBytes(),
+                    SOURCE_NAME,
+                    0);
         } catch (CorruptRecordException corrupt) {
             throw failed("not a valid record of " + request.getBodyBytes() + " bytes: " + corrupt.getMessage());
         }
         Optional<AppendResult> result = volume.records().store(key, expected, record);
-        if (result.isEmpty() || result.get() instanceof AppendResult.Stored || result.get() instanceof AppendResult.Unchanged) {
+        if (result.isEmpty()
+                || result.get() instanceof AppendResult.Stored
+                || result.get() instanceof AppendResult.Unchanged) {
             return result.isPresent();
         }
         throw failed("failed to store the record in " + volume + ": " + result.get());
     }
 
-    private static boolean delete(Volume volume, NeedleKey key, IndexState expected) throws IOException, StatusException {
+    private static boolean delete(Volume volume, NeedleKey key, IndexState expected)
+            throws IOException, StatusException {
         Optional<DeleteResult> result = volume.records().delete(key, expected);
-        if (result.isEmpty() || result.get() instanceof DeleteResult.Deleted || result.get() instanceof DeleteResult.NotFound) {
+        if (result.isEmpty()
+                || result.get() instanceof DeleteResult.Deleted
+                || result.get() instanceof DeleteResult.NotFound) {
             return result.isPresent();
         }
         throw failed("failed to delete the record from " + volume + ": " + result.get());
@@ -171,7 +195,8 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
                 .setRevision(numbers.revision())
                 .setModifiedEpochSeconds(numbers.modifiedEpochSeconds());
         digest.dataHash().ifPresent(message::setDataHash);
-        if (withGroups && digest.dataHash().isPresent()) volume.groupDataHashes().forEach(message::addGroupDataHashes);
+        if (withGroups && digest.dataHash().isPresent())
+            volume.groupDataHashes().forEach(message::addGroupDataHashes);
         return message.build();
     }
 }

@@ -68,7 +68,8 @@ final class Savepoint {
         try (DiskFile file = disk.open(state(), Open.READ)) {
             ByteBuffer content = ByteBuffer.allocate((int) file.size());
             while (content.hasRemaining()) {
-                if (file.read(content, content.position()) <= 0) throw new IOException(state() + " was truncated while being read");
+                if (file.read(content, content.position()) <= 0)
+                    throw new IOException(state() + " was truncated while being read");
             }
             text = new String(content.array(), StandardCharsets.UTF_8);
         }
@@ -76,7 +77,8 @@ final class Savepoint {
         label = lines.getFirst();
         for (String line : lines.subList(1, lines.size())) {
             String[] fields = line.split(" ", 3);
-            VolumeName name = VolumeName.parse(fields[2]).orElseThrow(() -> new IOException("invalid volume line in " + state() + ": " + line));
+            VolumeName name = VolumeName.parse(fields[2])
+                    .orElseThrow(() -> new IOException("invalid volume line in " + state() + ": " + line));
             volumes.put(name.id(), new SavedVolume(name, Long.parseLong(fields[0]), Long.parseLong(fields[1])));
         }
     }
@@ -98,7 +100,12 @@ final class Savepoint {
             VolumeStats numbers = volume.numbers();
             SavedVolume now = new SavedVolume(volume.files().name(), numbers.datBytes(), numbers.idxBytes());
             volumes.put(volume.id(), now);
-            text.append(now.datBytes).append(' ').append(now.idxBytes).append(' ').append(now.name).append('\n');
+            text.append(now.datBytes)
+                    .append(' ')
+                    .append(now.idxBytes)
+                    .append(' ')
+                    .append(now.name)
+                    .append('\n');
         }
         disk.createDirectories(directory);
         Path staged = directory.resolve("state.new");
@@ -156,7 +163,8 @@ final class Savepoint {
     /** Recovers from a crash in the middle of {@link #keep} or {@link #restore}. */
     private void finishMoves() throws IOException {
         for (SavedVolume saved : volumes.values()) {
-            if (!disk.exists(savedFiles(saved).dat()) && auxiliaryFiles(savedFiles(saved)).stream().anyMatch(disk::exists)) restore(saved.name.id());
+            if (!disk.exists(savedFiles(saved).dat())
+                    && auxiliaryFiles(savedFiles(saved)).stream().anyMatch(disk::exists)) restore(saved.name.id());
         }
     }
 
@@ -173,11 +181,13 @@ final class Savepoint {
                 restore(id);
             }
             store.unmount(id);
-            if (!truncate(files.dat(), saved.datBytes)) throw new IOException(files.dat() + " is shorter than it was at the savepoint");
+            if (!truncate(files.dat(), saved.datBytes))
+                throw new IOException(files.dat() + " is shorter than it was at the savepoint");
             // A crash may have corrupted the index. If it is deleted, the store rebuilds it from the data.
             if (!truncate(files.idx(), saved.idxBytes)) disk.delete(files.idx());
             store.mount(id);
-            if (store.volume(id).isEmpty()) throw new IOException("cannot roll back the copy of volume " + id + " to the savepoint");
+            if (store.volume(id).isEmpty())
+                throw new IOException("cannot roll back the copy of volume " + id + " to the savepoint");
         }
         release();
     }
@@ -211,7 +221,8 @@ final class Savepoint {
     }
 
     private void moveAuxiliaryFiles(VolumeFiles from, VolumeFiles to) throws IOException {
-        for (int i = 0; i < auxiliaryFiles(from).size(); i++) move(auxiliaryFiles(from).get(i), auxiliaryFiles(to).get(i));
+        for (int i = 0; i < auxiliaryFiles(from).size(); i++)
+            move(auxiliaryFiles(from).get(i), auxiliaryFiles(to).get(i));
     }
 
     private void move(Path from, Path to) throws IOException {

@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoCloseable pin) implements AutoCloseable {
     /** Accepts any compaction revision. */
     private static final int ANY_REVISION = -1;
+
     private static final int REVISION_MASK = 0xffff;
     private static final Pattern SUFFIX = Pattern.compile("\\.[A-Za-z0-9]+");
 
@@ -39,19 +40,24 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
      * @return empty if it does not exist and the request allows that
      * @throws StatusException if the requested file cannot be copied
      */
-    static Optional<SourceFile> open(Store store, Disk disk, CopyFileRequest request) throws StatusException, IOException {
+    static Optional<SourceFile> open(Store store, Disk disk, CopyFileRequest request)
+            throws StatusException, IOException {
         if (!SUFFIX.matcher(request.getExt()).matches()) {
             throw failed("extension must be a dot followed by letters or digits, got \"" + request.getExt() + "\"");
         }
         VolumeId id = new VolumeId(request.getVolumeId());
         try {
-            return Optional.of(request.getIsEcVolume()
-                    ? ofErasureCoded(store, disk, name(request.getCollection(), id), request.getExt())
-                    : ofMounted(store, disk, id, request));
+            return Optional.of(
+                    request.getIsEcVolume()
+                            ? ofErasureCoded(store, disk, name(request.getCollection(), id), request.getExt())
+                            : ofMounted(store, disk, id, request));
         } catch (NoSuchFileException missing) {
-            if (request.getIgnoreSourceFileNotFound() || (!request.getIsEcVolume() && request.getStopOffset() == 0)) return Optional.empty();
-            throw volumeNotFound(request.getIsEcVolume() ? "not found ec volume id " + id + ": no file " + missing.getFile()
-                    : "volume " + id + " has no file " + missing.getFile());
+            if (request.getIgnoreSourceFileNotFound() || (!request.getIsEcVolume() && request.getStopOffset() == 0))
+                return Optional.empty();
+            throw volumeNotFound(
+                    request.getIsEcVolume()
+                            ? "not found ec volume id " + id + ": no file " + missing.getFile()
+                            : "volume " + id + " has no file " + missing.getFile());
         }
     }
 
@@ -63,32 +69,50 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
         }
     }
 
-    private static SourceFile ofErasureCoded(Store store, Disk disk, VolumeName name, String suffix) throws IOException {
+    private static SourceFile ofErasureCoded(Store store, Disk disk, VolumeName name, String suffix)
+            throws IOException {
         return onDisk(disk, store.file(name, suffix).orElseThrow(() -> new NoSuchFileException(name + suffix)));
     }
 
     private static SourceFile ofMounted(Store store, Disk disk, VolumeId id, CopyFileRequest request)
             throws StatusException, IOException {
         Volume volume = store.volume(id).orElseThrow(() -> volumeNotFound("not found volume id " + id));
-        PinnedFiles files = volume.pinFiles().orElseThrow(() -> volumeNotFound("not found volume id " + id + ": unmounted concurrently"));
+        PinnedFiles files = volume.pinFiles()
+                .orElseThrow(() -> volumeNotFound("not found volume id " + id + ": unmounted concurrently"));
         boolean handedOver = false;
         try {
             int wanted = request.getCompactionRevision();
             if (wanted != ANY_REVISION && (wanted & REVISION_MASK) != files.revision()) {
-                throw failed("volume " + id + " is compacted: its revision is " + files.revision() + ", but " + Integer.toUnsignedString(wanted) + " was requested; restart the copy");
+                throw failed("volume " + id + " is compacted: its revision is " + files.revision() + ", but "
+                        + Integer.toUnsignedString(wanted) + " was requested; restart the copy");
             }
             Optional<SourceFile> inUse = switch (request.getExt()) {
-                case ".dat" -> Optional.of(new SourceFile(files.dat(), Math.min(files.found().dat(), files.expected().dat()),
-                        volume.numbers().modifiedEpochSeconds(), files));
-                case ".idx" -> Optional.of(new SourceFile(files.idx(), Math.min(files.found().idx(), files.expected().idx()),
-                        volume.numbers().modifiedEpochSeconds(), files));
+                case ".dat" ->
+                    Optional.of(new SourceFile(
+                            files.dat(),
+                            Math.min(files.found().dat(), files.expected().dat()),
+                            volume.numbers().modifiedEpochSeconds(),
+                            files));
+                case ".idx" ->
+                    Optional.of(new SourceFile(
+                            files.idx(),
+                            Math.min(files.found().idx(), files.expected().idx()),
+                            volume.numbers().modifiedEpochSeconds(),
+                            files));
                 default -> Optional.empty();
             };
             boolean stale = request.getExt().equals(Tombstones.SUFFIX)
-                    && Tombstones.read(disk, volume.files(), files.dat(), files.revision()).isEmpty();
+                    && Tombstones.read(disk, volume.files(), files.dat(), files.revision())
+                            .isEmpty();
             if (stale) throw new NoSuchFileException(volume.files().tombstones().toString());
             handedOver = inUse.isPresent();
-            return handedOver ? inUse.get() : onDisk(disk, volume.files().dataDirectory().resolve(volume.files().name() + request.getExt()));
+            return handedOver
+                    ? inUse.get()
+                    : onDisk(
+                            disk,
+                            volume.files()
+                                    .dataDirectory()
+                                    .resolve(volume.files().name() + request.getExt()));
         } finally {
             if (!handedOver) files.close();
         }

@@ -31,6 +31,7 @@ public final class StagedVolumes implements AutoCloseable {
 
     private final Store store;
     private final Ticker ticker;
+
     @GuardedBy("this")
     private final Map<VolumeId, Staged> staged = new HashMap<>();
 
@@ -70,7 +71,9 @@ public final class StagedVolumes implements AutoCloseable {
             case ".dat" -> files.dat();
             case ".idx" -> files.idx();
             case ".vif" -> files.vif();
-            default -> throw new IOException("only .dat, .idx and .vif files can be uploaded for an unmounted volume, got " + suffix);
+            default ->
+                throw new IOException(
+                        "only .dat, .idx and .vif files can be uploaded for an unmounted volume, got " + suffix);
         };
     }
 

@@ -31,9 +31,13 @@ record TailReceiver(RpcChannels channels) {
      * @param idleSeconds stop after this many seconds without changes; 0 to continue until {@code cancelled}
      * @return the number of changes applied
      */
-    long follow(Volume volume, ServerAddress source, long sinceEpochNanos, int idleSeconds, BooleanSupplier cancelled) throws IOException {
+    long follow(Volume volume, ServerAddress source, long sinceEpochNanos, int idleSeconds, BooleanSupplier cancelled)
+            throws IOException {
         VolumeTailSenderRequest request = VolumeTailSenderRequest.newBuilder()
-                .setVolumeId(volume.id().bits()).setSinceNs(sinceEpochNanos).setIdleTimeoutSeconds(idleSeconds).build();
+                .setVolumeId(volume.id().bits())
+                .setSinceNs(sinceEpochNanos)
+                .setIdleTimeoutSeconds(idleSeconds)
+                .build();
         Context.CancellableContext call = Context.current().withCancellation();
         Context before = call.attach();
         try {
@@ -46,7 +50,8 @@ record TailReceiver(RpcChannels channels) {
                 if (piece.getNeedleHeader().isEmpty()) continue;
                 ByteString start = record.isEmpty() ? piece.getNeedleHeader() : record;
                 long bytes = (long) start.size() + piece.getNeedleBody().size();
-                if (bytes > MAX_RECORD_BYTES) throw new IOException(source + " sent an oversized or unterminated record");
+                if (bytes > MAX_RECORD_BYTES)
+                    throw new IOException(source + " sent an oversized or unterminated record");
                 record = start.concat(piece.getNeedleBody());
                 if (!piece.getIsLastChunk()) continue;
                 RecordVersion version = version(piece.getVersion(), volume);
@@ -56,7 +61,9 @@ record TailReceiver(RpcChannels channels) {
             }
             return changes;
         } catch (StatusRuntimeException failed) {
-            throw new IOException("failed to tail volume " + volume.id() + " on " + source + ": " + GrpcStatusText.of(failed.getStatus()),
+            throw new IOException(
+                    "failed to tail volume " + volume.id() + " on " + source + ": "
+                            + GrpcStatusText.of(failed.getStatus()),
                     failed);
         } finally {
             call.detach(before);
@@ -67,6 +74,7 @@ record TailReceiver(RpcChannels channels) {
     private static RecordVersion version(int number, Volume volume) throws IOException {
         Optional<RecordVersion> version = RecordVersion.of(number);
         if (version.filter(volume.version()::equals).isPresent()) return version.get();
-        throw new IOException("cannot apply version " + number + " records to " + volume + ", which uses version " + volume.version().number());
+        throw new IOException("cannot apply version " + number + " records to " + volume + ", which uses version "
+                + volume.version().number());
     }
 }

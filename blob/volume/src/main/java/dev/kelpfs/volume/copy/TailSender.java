@@ -1,6 +1,5 @@
 package dev.kelpfs.volume.copy;
 
-
 import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import com.google.protobuf.ByteString;
@@ -37,6 +36,7 @@ final class TailSender {
      * below is used.
      */
     private long sentEnd;
+
     private int revision = -1;
     private long sinceEpochNanos;
 
@@ -59,7 +59,10 @@ final class TailSender {
                 idleNanos = 0;
                 continue;
             }
-            out.send(VolumeTailSenderResponse.newBuilder().setIsLastChunk(true).setVersion(volume.version().number()).build());
+            out.send(VolumeTailSenderResponse.newBuilder()
+                    .setIsLastChunk(true)
+                    .setVersion(volume.version().number())
+                    .build());
             sleeper.nanos(POLL_INTERVAL_NANOS);
             idleNanos += POLL_INTERVAL_NANOS;
         }
@@ -67,7 +70,8 @@ final class TailSender {
 
     private boolean sendNew() throws StatusException, IOException {
         if (volume.numbers().datBytes() == sentEnd && volume.numbers().revision() == revision) return false;
-        try (AppendedRecords records = volume.records().appendedAfter(sinceEpochNanos)
+        try (AppendedRecords records = volume.records()
+                .appendedAfter(sinceEpochNanos)
                 .orElseThrow(() -> volumeNotFound("not found volume id " + volume.id() + ": unmounted concurrently"))) {
             long from = records.revision() == revision ? sentEnd : 0;
             boolean[] sent = {false};
@@ -99,7 +103,8 @@ final class TailSender {
         if (version != RecordVersion.V3) return;
         // A vacuum changes record offsets but preserves their timestamps.
         long timeAt = record.offset() + NeedleHeader.BYTES + record.bodyBytes() + Integer.BYTES;
-        sinceEpochNanos = Math.max(sinceEpochNanos, read(records, timeAt, Long.BYTES).getLong(0));
+        sinceEpochNanos =
+                Math.max(sinceEpochNanos, read(records, timeAt, Long.BYTES).getLong(0));
     }
 
     /** Reads a range into a buffer that the next call reuses. */

@@ -84,13 +84,15 @@ public final class VolumeBackup implements AutoCloseable {
      *
      * @throws IOException if it is unreadable or in use by another process
      */
-    public static VolumeBackup open(Path directory, StoreEnvironment environment, RpcChannels channels) throws IOException {
+    public static VolumeBackup open(Path directory, StoreEnvironment environment, RpcChannels channels)
+            throws IOException {
         DataDirectoryOptions options =
                 new DataDirectoryOptions(directory, DiskType.HDD, MAX_VOLUMES, new MinFreeSpace(0, 0), List.of());
         Store store = Store.open(StoreOptions.of(List.of(options)), environment);
         boolean isOpen = false;
         try {
-            VolumeBackup backup = new VolumeBackup(environment, store, Savepoint.open(environment.disk(), store, directory), channels);
+            VolumeBackup backup = new VolumeBackup(
+                    environment, store, Savepoint.open(environment.disk(), store, directory), channels);
             isOpen = true;
             return backup;
         } finally {
@@ -164,13 +166,19 @@ public final class VolumeBackup implements AutoCloseable {
                     LOG.info("falling back to a full copy of volume {}: {}", id, mismatch.getMessage());
                 }
             }
-            VolumeCopier.CopyParameters parameters = new VolumeCopier.CopyParameters(id, source, Optional.of(DiskType.HDD), 0);
-            replace(id, () -> copier.copy(parameters, bytes -> listener.received(bytes, status.getDatFileSize()), () -> false));
+            VolumeCopier.CopyParameters parameters =
+                    new VolumeCopier.CopyParameters(id, source, Optional.of(DiskType.HDD), 0);
+            replace(
+                    id,
+                    () -> copier.copy(
+                            parameters, bytes -> listener.received(bytes, status.getDatFileSize()), () -> false));
             return result(id, true, store.volume(id).orElseThrow().numbers().datBytes());
         } catch (StatusRuntimeException failure) {
-            throw new IOException(source + " failed to send volume " + id + ": " + GrpcStatusText.of(failure.getStatus()), failure);
+            throw new IOException(
+                    source + " failed to send volume " + id + ": " + GrpcStatusText.of(failure.getStatus()), failure);
         } catch (StatusException failure) {
-            throw new IOException("failed to copy volume " + id + " from " + source + ": " + GrpcStatusText.of(failure.getStatus()),
+            throw new IOException(
+                    "failed to copy volume " + id + " from " + source + ": " + GrpcStatusText.of(failure.getStatus()),
                     failure);
         }
     }
@@ -222,7 +230,9 @@ public final class VolumeBackup implements AutoCloseable {
     public long encoderRun(VolumeId id) throws IOException {
         Optional<Volume> copy = store.volume(id);
         if (copy.isEmpty()) return 0;
-        CodingInfo coding = VolumeInfoFile.read(disk, copy.get().files().vif()).orElse(VolumeInfo.NONE).coding();
+        CodingInfo coding = VolumeInfoFile.read(disk, copy.get().files().vif())
+                .orElse(VolumeInfo.NONE)
+                .coding();
         return coding == null ? 0 : coding.encodeEpochNanos();
     }
 
@@ -262,7 +272,10 @@ public final class VolumeBackup implements AutoCloseable {
                     && copy.numbers().revision() < status.getCompactionRevision();
             return isVacuumed || (isEarlierStateOf(copy, status) && hasIndexPrefix(copy, server, status));
         } catch (StatusRuntimeException failure) {
-            throw new IOException("failed to get the status of volume " + id + " from " + server + ": " + GrpcStatusText.of(failure.getStatus()), failure);
+            throw new IOException(
+                    "failed to get the status of volume " + id + " from " + server + ": "
+                            + GrpcStatusText.of(failure.getStatus()),
+                    failure);
         }
     }
 
@@ -270,20 +283,29 @@ public final class VolumeBackup implements AutoCloseable {
      * Returns whether the copy's index is a prefix of the server's. Lengths alone could match a different volume with
      * the same id.
      */
-    private boolean hasIndexPrefix(Volume copy, ServerAddress server, ReadVolumeFileStatusResponse status) throws IOException {
+    private boolean hasIndexPrefix(Volume copy, ServerAddress server, ReadVolumeFileStatusResponse status)
+            throws IOException {
         long bytes = copy.numbers().idxBytes();
         FileChecksum expected = new FileChecksum();
         try (DiskFile idx = disk.open(copy.files().idx(), Open.READ)) {
             for (long at = 0; at < bytes; at += PIECE_BYTES) expected.add(piece(idx, at, bytes));
         }
         CopyFileRequest request = CopyFileRequest.newBuilder()
-                .setVolumeId(copy.id().bits()).setCollection(status.getCollection()).setExt(".idx")
-                .setCompactionRevision(status.getCompactionRevision()).setStopOffset(bytes).build();
-        return bytes == 0 || expected.text().equals(files.checksum(server, request, files.transfer(0, () -> false, _ -> { })));
+                .setVolumeId(copy.id().bits())
+                .setCollection(status.getCollection())
+                .setExt(".idx")
+                .setCompactionRevision(status.getCompactionRevision())
+                .setStopOffset(bytes)
+                .build();
+        return bytes == 0
+                || expected.text().equals(files.checksum(server, request, files.transfer(0, () -> false, _ -> {})));
     }
 
     private ReadVolumeFileStatusResponse status(ServerAddress server, VolumeId id) {
-        return stub(server).readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder().setVolumeId(id.bits()).build());
+        return stub(server)
+                .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder()
+                        .setVolumeId(id.bits())
+                        .build());
     }
 
     /** Returns whether a copy contains this file and it is not deleted. */
@@ -300,14 +322,21 @@ public final class VolumeBackup implements AutoCloseable {
 
     private static boolean isEarlierStateOf(Volume old, ReadVolumeFileStatusResponse status) {
         VolumeStats numbers = old.numbers();
-        return old.collection().text().equals(status.getCollection()) && old.version().number() == status.getVersion()
-                && numbers.revision() == status.getCompactionRevision() && numbers.datBytes() <= status.getDatFileSize()
+        return old.collection().text().equals(status.getCollection())
+                && old.version().number() == status.getVersion()
+                && numbers.revision() == status.getCompactionRevision()
+                && numbers.datBytes() <= status.getDatFileSize()
                 && numbers.idxBytes() <= status.getIdxFileSize();
     }
 
     private Result result(VolumeId id, boolean complete, long copiedBytes) throws IOException {
         Volume volume = store.volume(id).orElseThrow(() -> new IOException("cannot open the copy of volume " + id));
-        return new Result(volume.files(), complete, copiedBytes, volume.numbers().datBytes(), volume.digest().files());
+        return new Result(
+                volume.files(),
+                complete,
+                copiedBytes,
+                volume.numbers().datBytes(),
+                volume.digest().files());
     }
 
     /**
@@ -315,13 +344,16 @@ public final class VolumeBackup implements AutoCloseable {
      *
      * @throws CorruptRecordException if the result does not match the server's volume, so that a full copy is needed
      */
-    private void append(Volume old, ReadVolumeFileStatusResponse status, ServerAddress source, LongConsumer progress) throws IOException {
+    private void append(Volume old, ReadVolumeFileStatusResponse status, ServerAddress source, LongConsumer progress)
+            throws IOException {
         long datBytes = old.numbers().datBytes();
         long rows = old.numbers().idxBytes() / IndexRow.BYTES;
         long newBytes = status.getDatFileSize() - datBytes;
         if (newBytes == 0 && old.numbers().idxBytes() == status.getIdxFileSize()) return;
         VolumeIncrementalCopyRequest request = VolumeIncrementalCopyRequest.newBuilder()
-                .setVolumeId(old.id().bits()).setSinceNs(old.records().lastAppendEpochNanos()).build();
+                .setVolumeId(old.id().bits())
+                .setSinceNs(old.records().lastAppendEpochNanos())
+                .build();
         VolumeFiles location = old.files();
         store.unmount(old.id());
         try (DiskFile dat = disk.open(location.dat(), Open.READ_WRITE)) {
@@ -337,7 +369,8 @@ public final class VolumeBackup implements AutoCloseable {
                 progress.accept(copied);
             }
             dat.sync();
-            if (copied != newBytes) throw mismatch(location, datBytes, "received " + copied + " of " + newBytes + " new bytes");
+            if (copied != newBytes)
+                throw mismatch(location, datBytes, "received " + copied + " of " + newBytes + " new bytes");
             replaceIndex(location, status, source);
         } finally {
             mount(old.id());
@@ -345,12 +378,17 @@ public final class VolumeBackup implements AutoCloseable {
         verify(old.id(), rows);
     }
 
-    private void replaceIndex(VolumeFiles location, ReadVolumeFileStatusResponse status, ServerAddress source) throws IOException {
+    private void replaceIndex(VolumeFiles location, ReadVolumeFileStatusResponse status, ServerAddress source)
+            throws IOException {
         CopyFileRequest request = CopyFileRequest.newBuilder()
-                .setVolumeId(location.name().id().bits()).setCollection(status.getCollection()).setExt(".idx")
-                .setCompactionRevision(status.getCompactionRevision()).setStopOffset(status.getIdxFileSize()).build();
+                .setVolumeId(location.name().id().bits())
+                .setCollection(status.getCollection())
+                .setExt(".idx")
+                .setCompactionRevision(status.getCompactionRevision())
+                .setStopOffset(status.getIdxFileSize())
+                .build();
         disk.delete(location.stagedIdx());
-        files.fetch(source, request, location.stagedIdx(), files.transfer(0, () -> false, _ -> { }));
+        files.fetch(source, request, location.stagedIdx(), files.transfer(0, () -> false, _ -> {}));
         requireIndexPrefix(location, source);
         disk.rename(location.stagedIdx(), location.idx());
         disk.syncDirectory(location.indexDirectory());
@@ -362,9 +400,11 @@ public final class VolumeBackup implements AutoCloseable {
      */
     private void requireIndexPrefix(VolumeFiles location, ServerAddress source) throws IOException {
         boolean isSame = true;
-        try (DiskFile old = disk.open(location.idx(), Open.READ); DiskFile next = disk.open(location.stagedIdx(), Open.READ)) {
+        try (DiskFile old = disk.open(location.idx(), Open.READ);
+                DiskFile next = disk.open(location.stagedIdx(), Open.READ)) {
             long bytes = old.size();
-            for (long at = 0; at < bytes && isSame; at += PIECE_BYTES) isSame = piece(old, at, bytes).equals(piece(next, at, bytes));
+            for (long at = 0; at < bytes && isSame; at += PIECE_BYTES)
+                isSame = piece(old, at, bytes).equals(piece(next, at, bytes));
         }
         if (isSame) return;
         disk.delete(location.stagedIdx());
@@ -390,7 +430,9 @@ public final class VolumeBackup implements AutoCloseable {
         try (DiskFile idx = disk.open(volume.files().idx(), Open.READ)) {
             IndexFile.walk(idx, firstRow, idx.size() / IndexRow.BYTES, (_, keyBits, entry) -> {
                 if (!IndexEntry.isLive(entry)) return;
-                RawRecord record = volume.records().recordAt(IndexEntry.offset(entry), IndexEntry.bodyBytes(entry)).orElseThrow();
+                RawRecord record = volume.records()
+                        .recordAt(IndexEntry.offset(entry), IndexEntry.bodyBytes(entry))
+                        .orElseThrow();
                 if (record.metadata().key().bits() == keyBits) return;
                 throw mismatch(volume.files(), IndexEntry.offset(entry), "record key does not match the index");
             });

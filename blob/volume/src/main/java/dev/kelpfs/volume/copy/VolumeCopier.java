@@ -75,9 +75,10 @@ final class VolumeCopier {
      * @param progress called with the number of data file bytes received
      * @param cancelled polled during the copy; true aborts it and deletes the partial data
      */
-    Volume copy(CopyParameters parameters, LongConsumer progress, BooleanSupplier cancelled) throws StatusException, IOException {
+    Volume copy(CopyParameters parameters, LongConsumer progress, BooleanSupplier cancelled)
+            throws StatusException, IOException {
         FileFetcher.Transfer transfer = files.transfer(parameters.bytesPerSecond, cancelled, progress);
-        for (int attempt = 1;; attempt++) {
+        for (int attempt = 1; ; attempt++) {
             ReadVolumeFileStatusResponse status = status(parameters);
             try (IncomingVolume incoming = reserve(parameters, status)) {
                 fetch(parameters, status, incoming, transfer);
@@ -92,7 +93,9 @@ final class VolumeCopier {
                 store.delete(parameters.id, false);
                 throw new WorkCancelledException();
             } catch (WorkCancelledException cancellation) {
-                throw Status.CANCELLED.withDescription("copy of volume " + parameters.id + " was cancelled").asException();
+                throw Status.CANCELLED
+                        .withDescription("copy of volume " + parameters.id + " was cancelled")
+                        .asException();
             } catch (IOException failure) {
                 boolean vacuumed = status(parameters).getCompactionRevision() != status.getCompactionRevision();
                 if (attempt == MAX_ATTEMPTS || !vacuumed) throw failure;
@@ -105,15 +108,21 @@ final class VolumeCopier {
         try {
             return VolumeServerGrpc.newBlockingStub(channels.to(parameters.source))
                     .withDeadlineAfter(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder().setVolumeId(parameters.id.bits()).build());
+                    .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder()
+                            .setVolumeId(parameters.id.bits())
+                            .build());
         } catch (StatusRuntimeException rpcFailure) {
-            throw ErrorCode.of(rpcFailure).asException(Status.UNKNOWN.withDescription("cannot copy volume " + parameters.id + " from " + parameters.source + ": " + GrpcStatusText.of(rpcFailure.getStatus())));
+            throw ErrorCode.of(rpcFailure)
+                    .asException(Status.UNKNOWN.withDescription("cannot copy volume " + parameters.id + " from "
+                            + parameters.source + ": " + GrpcStatusText.of(rpcFailure.getStatus())));
         }
     }
 
-    private IncomingVolume reserve(CopyParameters parameters, ReadVolumeFileStatusResponse status) throws StatusException, IOException {
+    private IncomingVolume reserve(CopyParameters parameters, ReadVolumeFileStatusResponse status)
+            throws StatusException, IOException {
         if (status.getVolumeInfo().getFilesCount() > 0) {
-            throw failed("the data of volume " + parameters.id + " is in a remote tier, which this release cannot copy");
+            throw failed(
+                    "the data of volume " + parameters.id + " is in a remote tier, which this release cannot copy");
         }
         VolumeName name;
         DiskType type;
@@ -121,7 +130,8 @@ final class VolumeCopier {
             name = new VolumeName(new CollectionName(status.getCollection()), parameters.id);
             type = parameters.diskType.orElseGet(() -> new DiskType(status.getDiskType()));
         } catch (IllegalArgumentException invalid) {
-            throw failed(parameters.source + " returned an invalid status for volume " + parameters.id + ": " + invalid.getMessage());
+            throw failed(parameters.source + " returned an invalid status for volume " + parameters.id + ": "
+                    + invalid.getMessage());
         }
         return switch (store.receive(name, type, status.getDatFileSize() + status.getIdxFileSize())) {
             case ReceiveResult.Receiving(var incoming) -> incoming;
@@ -130,32 +140,53 @@ final class VolumeCopier {
         };
     }
 
-    private void fetch(CopyParameters parameters, ReadVolumeFileStatusResponse status, IncomingVolume incoming,
+    private void fetch(
+            CopyParameters parameters,
+            ReadVolumeFileStatusResponse status,
+            IncomingVolume incoming,
             FileFetcher.Transfer transfer)
             throws IOException {
         CopyFileRequest.Builder request = CopyFileRequest.newBuilder()
                 .setVolumeId(parameters.id.bits())
                 .setCollection(status.getCollection())
                 .setCompactionRevision(status.getCompactionRevision());
-        FileFetcher.Fetched dat =
-                fetch(parameters, request.setExt(".dat").setStopOffset(status.getDatFileSize()), incoming.files().dat(), transfer);
+        FileFetcher.Fetched dat = fetch(
+                parameters,
+                request.setExt(".dat").setStopOffset(status.getDatFileSize()),
+                incoming.files().dat(),
+                transfer);
         CopyFileRequest datRequest = request.build();
-        FileFetcher.Transfer quiet = new FileFetcher.Transfer(transfer.rate(), transfer.cancelled(), bytes -> { });
+        FileFetcher.Transfer quiet = new FileFetcher.Transfer(transfer.rate(), transfer.cancelled(), bytes -> {});
         FileFetcher.Fetched idx = fetch(
-                parameters, request.setExt(".idx").setStopOffset(status.getIdxFileSize()), incoming.files().idx(), quiet);
-        files.fetch(parameters.source, request.setExt(".vif").setStopOffset(Long.MAX_VALUE).setIgnoreSourceFileNotFound(true).build(),
-                incoming.files().vif(), quiet);
-        files.fetch(parameters.source, request.setExt(Tombstones.SUFFIX).build(), incoming.files().tombstones(), quiet);
+                parameters,
+                request.setExt(".idx").setStopOffset(status.getIdxFileSize()),
+                incoming.files().idx(),
+                quiet);
+        files.fetch(
+                parameters.source,
+                request.setExt(".vif")
+                        .setStopOffset(Long.MAX_VALUE)
+                        .setIgnoreSourceFileNotFound(true)
+                        .build(),
+                incoming.files().vif(),
+                quiet);
+        files.fetch(
+                parameters.source,
+                request.setExt(Tombstones.SUFFIX).build(),
+                incoming.files().tombstones(),
+                quiet);
         if (!dat.compared() || !idx.compared()) verify(incoming, parameters, datRequest, dat, quiet);
     }
 
-    private FileFetcher.Fetched fetch(CopyParameters parameters, CopyFileRequest.Builder request, Path target,
-            FileFetcher.Transfer transfer)
+    private FileFetcher.Fetched fetch(
+            CopyParameters parameters, CopyFileRequest.Builder request, Path target, FileFetcher.Transfer transfer)
             throws IOException {
         FileFetcher.Fetched fetched = files.fetch(parameters.source, request.build(), target, transfer)
-                .orElseThrow(() -> new IOException(parameters.source + " has no " + request.getExt() + " file for volume " + parameters.id));
+                .orElseThrow(() -> new IOException(
+                        parameters.source + " has no " + request.getExt() + " file for volume " + parameters.id));
         if (fetched.bytes() == request.getStopOffset()) return fetched;
-        throw new IOException(parameters.source + " sent " + fetched.bytes() + " of " + request.getStopOffset() + " bytes of " + target.getFileName());
+        throw new IOException(parameters.source + " sent " + fetched.bytes() + " of " + request.getStopOffset()
+                + " bytes of " + target.getFileName());
     }
 
     /**
@@ -163,15 +194,23 @@ final class VolumeCopier {
      * corrupt, the source is read again; the copy is accepted if the source has the same corruption.
      */
     private void verify(
-            IncomingVolume incoming, CopyParameters parameters, CopyFileRequest dat, FileFetcher.Fetched fetched,
+            IncomingVolume incoming,
+            CopyParameters parameters,
+            CopyFileRequest dat,
+            FileFetcher.Fetched fetched,
             FileFetcher.Transfer transfer)
             throws IOException {
         Optional<String> corruption = corruption(incoming, transfer.cancelled());
         if (corruption.isEmpty()) return;
         if (!files.checksum(parameters.source, dat, transfer).equals(fetched.checksum())) {
-            throw new IOException("the copy of volume " + parameters.id + " from " + parameters.source + " is corrupt: " + corruption.get());
+            throw new IOException("the copy of volume " + parameters.id + " from " + parameters.source + " is corrupt: "
+                    + corruption.get());
         }
-        LOG.warn("volume {} is corrupt on {}, and therefore in the new copy too: {}", parameters.id, parameters.source, corruption.get());
+        LOG.warn(
+                "volume {} is corrupt on {}, and therefore in the new copy too: {}",
+                parameters.id,
+                parameters.source,
+                corruption.get());
     }
 
     private Optional<String> corruption(IncomingVolume incoming, BooleanSupplier cancelled) throws IOException {
@@ -179,7 +218,8 @@ final class VolumeCopier {
         try {
             return switch (new Scrub(ticker, Sleeper.sleeping()).run(copy, ScrubDepth.RECORDS, 0, cancelled)) {
                 case ScrubResult.Cancelled _, ScrubResult.Unmounted _ -> throw new WorkCancelledException();
-                case ScrubResult.Scrubbed scrubbed -> scrubbed.details().stream().findFirst();
+                case ScrubResult.Scrubbed scrubbed ->
+                    scrubbed.details().stream().findFirst();
             };
         } finally {
             copy.unmount(false);

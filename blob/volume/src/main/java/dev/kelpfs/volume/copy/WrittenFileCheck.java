@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class WrittenFileCheck implements AutoCloseable {
     /** Smaller steps would sync too often. */
     private static final long STEP_BYTES = 32 << 20;
+
     private static final int PIECE_BYTES = 1 << 20;
 
     private final DiskFile file;
@@ -25,6 +26,7 @@ final class WrittenFileCheck implements AutoCloseable {
      * fields.
      */
     private @Nullable FutureTask<@Nullable Void> step;
+
     private long checked;
 
     /**

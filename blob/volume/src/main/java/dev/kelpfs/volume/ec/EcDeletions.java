@@ -35,7 +35,8 @@ final class EcDeletions {
      * @param hasPlainReplicas queries a master for whether the volume still has regular replicas; true if no master
      *     responds
      */
-    EcDeletions(ShardCalls calls, ShardLocations locations, Predicate<VolumeId> hasPlainReplicas, Supplier<String> self) {
+    EcDeletions(
+            ShardCalls calls, ShardLocations locations, Predicate<VolumeId> hasPlainReplicas, Supplier<String> self) {
         this.calls = calls;
         this.locations = locations;
         this.hasPlainReplicas = hasPlainReplicas;
@@ -51,7 +52,8 @@ final class EcDeletions {
         VolumeId id = volume.id();
         if (!sealed.contains(id)) {
             if (hasPlainReplicas.test(id)) {
-                throw new IOException("volume " + id + " is being erasure-coded, or no master is available to confirm otherwise; retry later");
+                throw new IOException("volume " + id
+                        + " is being erasure-coded, or no master is available to confirm otherwise; retry later");
             }
             sealed.add(id);
         }
@@ -63,13 +65,20 @@ final class EcDeletions {
         try (ParallelCalls<ServerAddress> deletions = new ParallelCalls<>()) {
             for (ServerAddress server : others) {
                 deletions.start(() -> {
-                    calls.delete(server, id, volume.name().collection().text(), keyBits, volume.parameters().version().number(), TIMEOUT);
+                    calls.delete(
+                            server,
+                            id,
+                            volume.name().collection().text(),
+                            keyBits,
+                            volume.parameters().version().number(),
+                            TIMEOUT);
                     return server;
                 });
             }
             deletions.awaitAll(TIMEOUT);
             if (deletions.responses().isEmpty()) {
-                throw new IOException("no other shard holder of volume " + id + " recorded the deletion: " + deletions.failures());
+                throw new IOException(
+                        "no other shard holder of volume " + id + " recorded the deletion: " + deletions.failures());
             }
         }
     }

@@ -90,7 +90,12 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
      * @param bytesPerSecond the default rate limit for shard copies that do not specify one; 0 for none
      */
     public EcRpcs(
-            Store store, StagedVolumes staged, ErasureCodedVolumes erasureCoded, Runnable volumesChanged, FileFetcher files, long bytesPerSecond) {
+            Store store,
+            StagedVolumes staged,
+            ErasureCodedVolumes erasureCoded,
+            Runnable volumesChanged,
+            FileFetcher files,
+            long bytesPerSecond) {
         this.store = store;
         this.staged = staged;
         this.shards = store.shards();
@@ -116,7 +121,8 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
      *
      * @throws StatusException if the volume is not on this server or too many operations are running
      */
-    void encode(int id, String collection, ShardRatio ratio, BooleanSupplier cancelled) throws StatusException, IOException {
+    void encode(int id, String collection, ShardRatio ratio, BooleanSupplier cancelled)
+            throws StatusException, IOException {
         Volume volume = plain(id, collection);
         threads.run("kelp-encode-" + volume.id(), () -> {
             shards.encode(volume, ratio, cancelled);
@@ -131,7 +137,9 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         BooleanSupplier cancelled = cancelled(out);
         respond(out, () -> {
             VolumeName name = name(request.getVolumeId(), request.getCollection());
-            int rebuilt = threads.run("kelp-rebuild-" + name.id(), () -> shards.rebuild(name, request.getUnsafeIgnoreSidecar(), cancelled));
+            int rebuilt = threads.run(
+                    "kelp-rebuild-" + name.id(),
+                    () -> shards.rebuild(name, request.getUnsafeIgnoreSidecar(), cancelled));
             VolumeEcShardsRebuildResponse.Builder response = VolumeEcShardsRebuildResponse.newBuilder();
             for (int number : ShardBits.numbers(rebuilt)) response.addRebuiltShardIds(number);
             return response.build();
@@ -143,14 +151,21 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         BooleanSupplier cancelled = cancelled(out);
         respond(out, () -> {
             VolumeName name = name(request.getVolumeId(), request.getCollection());
-            if (request.getDiskId() >= shards.disks()) throw failed(copyFailure(name, "invalid disk_id " + request.getDiskId()));
+            if (request.getDiskId() >= shards.disks())
+                throw failed(copyFailure(name, "invalid disk_id " + request.getDiskId()));
             ServerAddress server = ServerAddress.parse(request.getSourceDataNode());
             long limit = request.getIoBytePerSecond() > 0 ? request.getIoBytePerSecond() : bytesPerSecond;
             EcFileSource source = RemoteShardFiles.from(server, name, files, limit, cancelled);
             OptionalInt disk = request.getDiskId() == 0 ? OptionalInt.empty() : OptionalInt.of(request.getDiskId());
             try {
                 threads.run("kelp-copy-shards-" + name.id(), () -> {
-                    shards.receive(name, ShardBits.of(request.getShardIdsList()), kinds(request), disk, store.volume(name.id()), source);
+                    shards.receive(
+                            name,
+                            ShardBits.of(request.getShardIdsList()),
+                            kinds(request),
+                            disk,
+                            store.volume(name.id()),
+                            source);
                     return name;
                 });
             } catch (IOException failed) {
@@ -174,11 +189,13 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     }
 
     @Override
-    public void volumeEcShardsDelete(VolumeEcShardsDeleteRequest request, StreamObserver<VolumeEcShardsDeleteResponse> out) {
+    public void volumeEcShardsDelete(
+            VolumeEcShardsDeleteRequest request, StreamObserver<VolumeEcShardsDeleteResponse> out) {
         respond(out, () -> {
             VolumeName name = name(request.getVolumeId(), request.getCollection());
             Optional<EcVolume> mounted = shards.volume(name.id());
-            long run = mounted.map(volume -> volume.parameters().encodeEpochNanos()).orElse(0L);
+            long run = mounted.map(volume -> volume.parameters().encodeEpochNanos())
+                    .orElse(0L);
             boolean newer = request.getEncodeTsNs() != 0 && (run == 0 || run >= request.getEncodeTsNs());
             try {
                 if (!request.getFullTeardown()) shards.remove(name, ShardBits.of(request.getShardIdsList()));
@@ -186,12 +203,15 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
             } finally {
                 volumesChanged.run();
             }
-            return VolumeEcShardsDeleteResponse.newBuilder().setFullTeardownDone(request.getFullTeardown()).build();
+            return VolumeEcShardsDeleteResponse.newBuilder()
+                    .setFullTeardownDone(request.getFullTeardown())
+                    .build();
         });
     }
 
     @Override
-    public void volumeEcShardsMount(VolumeEcShardsMountRequest request, StreamObserver<VolumeEcShardsMountResponse> out) {
+    public void volumeEcShardsMount(
+            VolumeEcShardsMountRequest request, StreamObserver<VolumeEcShardsMountResponse> out) {
         BooleanSupplier cancelled = cancelled(out);
         respond(out, () -> {
             if (request.getRecoverMissingIndex()) mountWithoutIndex(request.getVolumeId(), cancelled);
@@ -230,10 +250,13 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     }
 
     @Override
-    public void volumeEcShardsUnmount(VolumeEcShardsUnmountRequest request, StreamObserver<VolumeEcShardsUnmountResponse> out) {
+    public void volumeEcShardsUnmount(
+            VolumeEcShardsUnmountRequest request, StreamObserver<VolumeEcShardsUnmountResponse> out) {
         respond(out, () -> {
             VolumeId id = new VolumeId(request.getVolumeId());
-            long run = shards.volume(id).map(volume -> volume.parameters().encodeEpochNanos()).orElse(0L);
+            long run = shards.volume(id)
+                    .map(volume -> volume.parameters().encodeEpochNanos())
+                    .orElse(0L);
             boolean applies = request.getEncodeTsNs() == 0 || (run != 0 && run < request.getEncodeTsNs());
             if (applies) shards.unmount(id, ShardBits.of(request.getShardIdsList()));
             if (shards.volume(id).isEmpty()) erasureCoded.changed(id);
@@ -244,26 +267,34 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
 
     @Override
     public void volumeEcShardRead(VolumeEcShardReadRequest request, StreamObserver<VolumeEcShardReadResponse> out) {
-        ServerCallStreamObserver<VolumeEcShardReadResponse> call = (ServerCallStreamObserver<VolumeEcShardReadResponse>) out;
+        ServerCallStreamObserver<VolumeEcShardReadResponse> call =
+                (ServerCallStreamObserver<VolumeEcShardReadResponse>) out;
         complete(out, () -> {
             EcVolume volume = erasureCoded(request.getVolumeId());
             long run = volume.parameters().encodeEpochNanos();
             if (request.getEncodeTsNs() != 0 && request.getEncodeTsNs() != run) {
-                throw failed("the local shards of volume " + volume.id() + " are from encoder run " + run + ", but run " + request.getEncodeTsNs() + " was requested");
+                throw failed("the local shards of volume " + volume.id() + " are from encoder run " + run + ", but run "
+                        + request.getEncodeTsNs() + " was requested");
             }
             if (request.getFileKey() != 0 && volume.isDeleted(request.getFileKey())) {
-                call.onNext(VolumeEcShardReadResponse.newBuilder().setIsDeleted(true).build());
+                call.onNext(VolumeEcShardReadResponse.newBuilder()
+                        .setIsDeleted(true)
+                        .build());
                 return volume;
             }
             if (!ShardBits.has(volume.shardBits(), request.getShardId() & 31)) {
-                throw failed("shard " + request.getShardId() + " of volume " + volume.id() + " not found on this server");
+                throw failed(
+                        "shard " + request.getShardId() + " of volume " + volume.id() + " not found on this server");
             }
-            long end = Math.min(request.getOffset() + request.getSize(), volume.layout().shardBytes());
+            long end = Math.min(
+                    request.getOffset() + request.getSize(), volume.layout().shardBytes());
             for (long at = request.getOffset(); at < end; at += PIECE_BYTES) {
                 ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, end - at));
                 if (!volume.readShard(request.getShardId(), at, piece)) throw failed("the shard was unmounted");
                 call.onNext(VolumeEcShardReadResponse.newBuilder()
-                        .setData(UnsafeByteOperations.unsafeWrap(piece.flip())).setEncodeTsNs(run).build());
+                        .setData(UnsafeByteOperations.unsafeWrap(piece.flip()))
+                        .setEncodeTsNs(run)
+                        .build());
             }
             return volume;
         });
@@ -295,16 +326,24 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
             }
             EcVolume volume = erasureCoded(request.getVolumeId());
             if (!volume.name().collection().text().equals(request.getCollection())) {
-                throw failed("volume " + volume.id() + " belongs to collection \"" + volume.name().collection() + "\"");
+                throw failed("volume " + volume.id() + " belongs to collection \""
+                        + volume.name().collection() + "\"");
             }
             int missing = ShardBits.first(volume.parameters().ratio().data()) & ~volume.shardBits();
-            if (missing != 0) throw failed("missing shard " + Integer.numberOfTrailingZeros(missing) + " of volume " + volume.id());
-            long files = threads.run("kelp-decode-" + volume.id(), () -> shards.decode(volume, (shard, offset, target) -> {
-                if (!volume.readShard(shard, offset, target)) throw new IOException("shard " + shard + " was unmounted");
-            }, cancelled));
+            if (missing != 0)
+                throw failed("missing shard " + Integer.numberOfTrailingZeros(missing) + " of volume " + volume.id());
+            long files = threads.run(
+                    "kelp-decode-" + volume.id(),
+                    () -> shards.decode(
+                            volume,
+                            (shard, offset, target) -> {
+                                if (!volume.readShard(shard, offset, target))
+                                    throw new IOException("shard " + shard + " was unmounted");
+                            },
+                            cancelled));
             if (files == 0) {
                 throw ErrorCode.VOLUME_EMPTY.asException(
-                    Status.FAILED_PRECONDITION.withDescription("volume " + volume.id() + " has no live entries"));
+                        Status.FAILED_PRECONDITION.withDescription("volume " + volume.id() + " has no live entries"));
             }
             return VolumeEcShardsToVolumeResponse.getDefaultInstance();
         });
@@ -315,10 +354,15 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         respond(out, () -> {
             EcVolume volume = erasureCoded(request.getVolumeId());
             VolumeEcShardsInfoResponse.Builder response = VolumeEcShardsInfoResponse.newBuilder()
-                    .setVolumeSize(volume.layout().datBytes()).setFileCount(volume.files()).setFileDeletedCount(volume.deletedFiles());
+                    .setVolumeSize(volume.layout().datBytes())
+                    .setFileCount(volume.files())
+                    .setFileDeletedCount(volume.deletedFiles());
             for (int number : ShardBits.numbers(volume.shardBits())) {
-                response.addEcShardInfos(EcShardInfo.newBuilder().setShardId(number).setSize(volume.layout().shardBytes())
-                        .setCollection(volume.name().collection().text()).setVolumeId(volume.id().bits()));
+                response.addEcShardInfos(EcShardInfo.newBuilder()
+                        .setShardId(number)
+                        .setSize(volume.layout().shardBytes())
+                        .setCollection(volume.name().collection().text())
+                        .setVolumeId(volume.id().bits()));
             }
             return response.build();
         });
@@ -328,11 +372,13 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     public void scrubEcVolume(ScrubEcVolumeRequest request, StreamObserver<ScrubEcVolumeResponse> out) {
         BooleanSupplier cancelled = cancelled(out);
         respond(out, () -> {
-            if (!ShardScrubs.supports(request.getMode())) throw failed("unsupported volume scrub mode " + request.getModeValue());
+            if (!ShardScrubs.supports(request.getMode()))
+                throw failed("unsupported volume scrub mode " + request.getModeValue());
             List<EcVolume> volumes = new ArrayList<>();
             for (int id : request.getVolumeIdsList()) volumes.add(erasureCoded(id));
             if (request.getVolumeIdsCount() == 0) volumes.addAll(shards.volumes());
-            ScrubEcVolumeResponse.Builder response = ScrubEcVolumeResponse.newBuilder().setTotalVolumes(volumes.size());
+            ScrubEcVolumeResponse.Builder response =
+                    ScrubEcVolumeResponse.newBuilder().setTotalVolumes(volumes.size());
             for (EcVolume volume : volumes) {
                 threads.run("kelp-scrub-shards-" + volume.id(), () -> {
                     scrubs.run(volume, request.getMode(), cancelled, response);
@@ -352,7 +398,8 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         VolumeId wanted = new VolumeId(id);
         Volume volume = store.volume(wanted).orElseThrow(() -> volumeNotFound("volume " + wanted + " not found"));
         if (volume.collection().text().equals(collection)) return volume;
-        throw failed("volume " + wanted + " belongs to collection \"" + volume.collection() + "\", but \"" + collection + "\" was requested");
+        throw failed("volume " + wanted + " belongs to collection \"" + volume.collection() + "\", but \"" + collection
+                + "\" was requested");
     }
 
     private static VolumeName name(int id, String collection) throws StatusException {

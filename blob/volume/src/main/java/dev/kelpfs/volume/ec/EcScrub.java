@@ -41,9 +41,11 @@ final class EcScrub {
             boolean ordered = rows[0]++ == 0 || Long.compareUnsigned(key, last[0]) > 0;
             last[0] = key;
             int bodyBytes = IndexEntry.bodyBytes(entry);
-            boolean inside = bodyBytes <= 0 || IndexEntry.offset(entry) + volume.parameters().version().recordBytes(bodyBytes) <= end;
+            boolean inside = bodyBytes <= 0
+                    || IndexEntry.offset(entry) + volume.parameters().version().recordBytes(bodyBytes) <= end;
             if ((ordered && inside) || problems.size() == MAX_DETAILS) return;
-            problems.add("key " + Long.toHexString(key) + (ordered ? " extends past the end of the shards" : " is out of order in the index"));
+            problems.add("key " + Long.toHexString(key)
+                    + (ordered ? " extends past the end of the shards" : " is out of order in the index"));
         });
         return problems;
     }
@@ -67,10 +69,16 @@ final class EcScrub {
             if (IndexEntry.bodyBytes(entry) == 0) return;
             try {
                 RecordReader.verify(
-                        data, path, volume.parameters().version(), IndexEntry.offset(entry), key, IndexEntry.bodyBytes(entry));
+                        data,
+                        path,
+                        volume.parameters().version(),
+                        IndexEntry.offset(entry),
+                        key,
+                        IndexEntry.bodyBytes(entry));
             } catch (IOException broken) {
                 counts[1]++;
-                if (details.size() < MAX_DETAILS) details.add("key " + Long.toHexString(key) + ": " + broken.getMessage());
+                if (details.size() < MAX_DETAILS)
+                    details.add("key " + Long.toHexString(key) + ": " + broken.getMessage());
             }
         });
         return new Result(counts[0], counts[1], List.copyOf(details));

@@ -46,10 +46,16 @@ public final class EncodingService extends EncodingsGrpc.EncodingsImplBase {
     public void encode(EncodeRequest request, StreamObserver<EncodeResponse> out) {
         respond(out, () -> {
             if (!ShardRatio.isValid(request.getDataShards(), request.getParityShards())) {
-                throw Status.INVALID_ARGUMENT.withDescription("invalid shard ratio: " + request.getDataShards() + " data and " + request.getParityShards() + " parity shards").asException();
+                throw Status.INVALID_ARGUMENT
+                        .withDescription("invalid shard ratio: " + request.getDataShards() + " data and "
+                                + request.getParityShards() + " parity shards")
+                        .asException();
             }
-            rpcs.encode(request.getVolumeId(), request.getCollection(),
-                    new ShardRatio(request.getDataShards(), request.getParityShards()), EcRpcs.cancelled(out));
+            rpcs.encode(
+                    request.getVolumeId(),
+                    request.getCollection(),
+                    new ShardRatio(request.getDataShards(), request.getParityShards()),
+                    EcRpcs.cancelled(out));
             return EncodeResponse.getDefaultInstance();
         });
     }

@@ -18,7 +18,8 @@ public final class ErasureCodedVolume {
     private final JournalSync journals;
     private final ShardHealing healing;
 
-    ErasureCodedVolume(EcVolume volume, ShardReads reads, EcDeletions deletions, JournalSync journals, ShardHealing healing) {
+    ErasureCodedVolume(
+            EcVolume volume, ShardReads reads, EcDeletions deletions, JournalSync journals, ShardHealing healing) {
         this.volume = volume;
         this.reads = reads;
         this.deletions = deletions;
@@ -58,7 +59,9 @@ public final class ErasureCodedVolume {
     public Lookup findNow(NeedleKey key) throws IOException {
         if (!journals.isDone(volume.id())) return new Lookup.WouldBlock();
         long entry = volume.findNow(key.bits());
-        return entry == EcVolume.WOULD_BLOCK ? new Lookup.WouldBlock() : lookup(key, entry, reads.source(volume, key.bits()));
+        return entry == EcVolume.WOULD_BLOCK
+                ? new Lookup.WouldBlock()
+                : lookup(key, entry, reads.source(volume, key.bits()));
     }
 
     /** Looks up a file; may block. Returns empty if it does not exist or was deleted. */
@@ -74,7 +77,10 @@ public final class ErasureCodedVolume {
     public Optional<FoundNeedle> findReconstructed(NeedleKey key) throws IOException {
         long entry = volume.find(key.bits());
         if (IndexEntry.isLive(entry)) {
-            healing.suspect(volume, IndexEntry.offset(entry), volume.parameters().version().recordBytes(IndexEntry.bodyBytes(entry)));
+            healing.suspect(
+                    volume,
+                    IndexEntry.offset(entry),
+                    volume.parameters().version().recordBytes(IndexEntry.bodyBytes(entry)));
         }
         return found(lookup(key, entry, reads.reconstructed(volume, key.bits(), 0)));
     }
@@ -85,7 +91,8 @@ public final class ErasureCodedVolume {
 
     private Lookup lookup(NeedleKey key, long entry, ShardSource source) {
         if (!IndexEntry.isLive(entry)) return new Lookup.Missing();
-        return new Lookup.Found(new FoundNeedle(DeviceWatch.NONE, new StripedRecords(volume, source), key.bits(), entry));
+        return new Lookup.Found(
+                new FoundNeedle(DeviceWatch.NONE, new StripedRecords(volume, source), key.bits(), entry));
     }
 
     /** The result of {@link #findNow}. */

@@ -36,8 +36,14 @@ public final class ErasureCodedVolumes {
      * @param scrubBytesPerSecond the rate limit for verifying shard checksums; 0 for no limit
      */
     public ErasureCodedVolumes(
-            EcStore store, RpcChannels channels, FileFetcher files, ShardLocations locations, Predicate<VolumeId> hasPlainReplicas,
-            Supplier<String> self, Ticker ticker, long scrubBytesPerSecond) {
+            EcStore store,
+            RpcChannels channels,
+            FileFetcher files,
+            ShardLocations locations,
+            Predicate<VolumeId> hasPlainReplicas,
+            Supplier<String> self,
+            Ticker ticker,
+            long scrubBytesPerSecond) {
         ShardCalls calls = new ShardCalls(channels);
         this.store = store;
         this.locations = locations;

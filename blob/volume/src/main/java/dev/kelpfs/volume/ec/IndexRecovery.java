@@ -41,10 +41,16 @@ final class IndexRecovery {
         Set<ServerAddress> holders = new LinkedHashSet<>();
         for (List<ServerAddress> servers : locations.holdersNow(name.id()).values()) holders.addAll(servers);
         holders.removeIf(server -> server.http().equals(self.get()));
-        IOException last = new IOException("the shard index of volume " + name + " is missing, and no other server has its shards");
+        IOException last = new IOException(
+                "the shard index of volume " + name + " is missing, and no other server has its shards");
         for (ServerAddress server : holders) {
             try {
-                store.receive(name, 0, EnumSet.allOf(EcFileKind.class), OptionalInt.empty(), Optional.empty(),
+                store.receive(
+                        name,
+                        0,
+                        EnumSet.allOf(EcFileKind.class),
+                        OptionalInt.empty(),
+                        Optional.empty(),
                         RemoteShardFiles.from(server, name, files, 0, cancelled));
                 return;
             } catch (IOException failed) {

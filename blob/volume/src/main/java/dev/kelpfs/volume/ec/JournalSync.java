@@ -123,11 +123,13 @@ final class JournalSync {
         // that.
         if (!isListed) return false;
         compared.addAll(responded);
-        return responded.size() == others.size() && holders.size() >= volume.parameters().ratio().total();
+        return responded.size() == others.size()
+                && holders.size() >= volume.parameters().ratio().total();
     }
 
     /** Fetches deletions from the given servers and returns those that responded. */
-    private List<ServerAddress> fetchDeletions(EcVolume volume, Set<ServerAddress> servers, Duration timeout) throws IOException {
+    private List<ServerAddress> fetchDeletions(EcVolume volume, Set<ServerAddress> servers, Duration timeout)
+            throws IOException {
         try (ParallelCalls<ServerAddress> calls = new ParallelCalls<>()) {
             for (ServerAddress server : servers) {
                 calls.start(() -> {

@@ -42,10 +42,16 @@ public record MasterShardLookups(
             try {
                 return Optional.of(holders(SeaweedGrpc.newBlockingStub(channels.to(master))
                         .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                        .lookupEcVolume(LookupEcVolumeRequest.newBuilder().setVolumeId(volume.bits()).build())));
+                        .lookupEcVolume(LookupEcVolumeRequest.newBuilder()
+                                .setVolumeId(volume.bits())
+                                .build())));
             } catch (StatusRuntimeException failed) {
                 if (ErrorCode.of(failed) == ErrorCode.VOLUME_NOT_FOUND) return Optional.of(Map.of());
-                LOG.debug("shard lookup for volume {} on master {} failed: {}", volume, master, GrpcStatusText.of(failed.getStatus()));
+                LOG.debug(
+                        "shard lookup for volume {} on master {} failed: {}",
+                        volume,
+                        master,
+                        GrpcStatusText.of(failed.getStatus()));
             }
         }
         return Optional.empty();
@@ -53,19 +59,27 @@ public record MasterShardLookups(
 
     /** Returns whether any server has a regular replica of the volume. Also returns true if no master responds. */
     public boolean hasPlainReplicas(VolumeId volume) {
-        VolumeListRequest request = VolumeListRequest.newBuilder().setVolumeId(volume.bits()).build();
+        VolumeListRequest request =
+                VolumeListRequest.newBuilder().setVolumeId(volume.bits()).build();
         for (ServerAddress master : masters()) {
             try {
                 return SeaweedGrpc.newBlockingStub(channels.to(master))
-                        .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).volumeList(request)
-                        .getTopologyInfo().getDataCenterInfosList().stream()
+                        .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                        .volumeList(request)
+                        .getTopologyInfo()
+                        .getDataCenterInfosList()
+                        .stream()
                         .flatMap(center -> center.getRackInfosList().stream())
                         .flatMap(rack -> rack.getDataNodeInfosList().stream())
                         .flatMap(node -> node.getDiskInfosMap().values().stream())
                         .flatMap(disk -> disk.getVolumeInfosList().stream())
                         .anyMatch(plain -> plain.getId() == volume.bits());
             } catch (StatusRuntimeException failed) {
-                LOG.debug("replica lookup for volume {} on master {} failed: {}", volume, master, GrpcStatusText.of(failed.getStatus()));
+                LOG.debug(
+                        "replica lookup for volume {} on master {} failed: {}",
+                        volume,
+                        master,
+                        GrpcStatusText.of(failed.getStatus()));
             }
         }
         return true;
@@ -81,7 +95,9 @@ public record MasterShardLookups(
     private static Map<Integer, List<ServerAddress>> holders(LookupEcVolumeResponse response) {
         Map<Integer, List<ServerAddress>> holders = new HashMap<>();
         for (EcShardIdLocation shard : response.getShardIdLocationsList()) {
-            List<ServerAddress> servers = shard.getLocationsList().stream().map(MasterShardLookups::address).toList();
+            List<ServerAddress> servers = shard.getLocationsList().stream()
+                    .map(MasterShardLookups::address)
+                    .toList();
             if (!servers.isEmpty()) holders.put(shard.getShardId(), servers);
         }
         return Map.copyOf(holders);

@@ -24,10 +24,13 @@ final class ParallelCalls<T> implements AutoCloseable {
     /** Guarded by {@code lock}, as are all fields below. */
     @GuardedBy("lock")
     private final List<T> responses = new ArrayList<>();
+
     @GuardedBy("lock")
     private final List<String> failures = new ArrayList<>();
+
     @GuardedBy("lock")
     private int running;
+
     @GuardedBy("lock")
     private @Nullable DeletedElsewhereException deletion;
 

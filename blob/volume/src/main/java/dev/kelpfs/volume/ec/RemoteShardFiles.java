@@ -21,11 +21,17 @@ final class RemoteShardFiles {
      */
     static EcFileSource from(
             ServerAddress server, VolumeName name, FileFetcher files, long bytesPerSecond, BooleanSupplier cancelled) {
-        FileFetcher.Transfer transfer = files.transfer(bytesPerSecond, cancelled, _ -> { });
+        FileFetcher.Transfer transfer = files.transfer(bytesPerSecond, cancelled, _ -> {});
         return (suffix, target) -> {
             CopyFileRequest wanted = CopyFileRequest.newBuilder()
-                    .setVolumeId(name.id().bits()).setCollection(name.collection().text()).setExt(suffix).setIsEcVolume(true)
-                    .setCompactionRevision(ANY_REVISION).setStopOffset(Long.MAX_VALUE).setIgnoreSourceFileNotFound(true).build();
+                    .setVolumeId(name.id().bits())
+                    .setCollection(name.collection().text())
+                    .setExt(suffix)
+                    .setIsEcVolume(true)
+                    .setCompactionRevision(ANY_REVISION)
+                    .setStopOffset(Long.MAX_VALUE)
+                    .setIgnoreSourceFileNotFound(true)
+                    .build();
             return files.fetch(server, wanted, target, transfer).isPresent();
         };
     }

@@ -58,12 +58,17 @@ public final class ShardBackup implements AutoCloseable {
      *
      * @param directory deleted on open, to clear any leftovers, and again on close
      */
-    public static ShardBackup open(Path directory, StoreEnvironment environment, RpcChannels channels) throws IOException {
+    public static ShardBackup open(Path directory, StoreEnvironment environment, RpcChannels channels)
+            throws IOException {
         Disk disk = environment.disk();
         disk.deleteTree(directory);
         disk.createDirectories(directory);
-        DataDirectoryOptions options = new DataDirectoryOptions(directory, DiskType.HDD, MAX_VOLUMES, new MinFreeSpace(0, 0), List.of());
-        return new ShardBackup(directory, disk, Store.open(StoreOptions.of(List.of(options)), environment),
+        DataDirectoryOptions options =
+                new DataDirectoryOptions(directory, DiskType.HDD, MAX_VOLUMES, new MinFreeSpace(0, 0), List.of());
+        return new ShardBackup(
+                directory,
+                disk,
+                Store.open(StoreOptions.of(List.of(options)), environment),
                 new FileFetcher(disk, channels, environment.ticker()));
     }
 
@@ -97,7 +102,9 @@ public final class ShardBackup implements AutoCloseable {
         EcFiles localFiles = new EcFiles(name, directory, directory);
         disk.delete(localFiles.vif());
         Map<ServerAddress, Integer> responding = receiveJournals(name, shards);
-        CodingInfo coding = VolumeInfoFile.read(disk, localFiles.vif()).orElse(VolumeInfo.NONE).coding();
+        CodingInfo coding = VolumeInfoFile.read(disk, localFiles.vif())
+                .orElse(VolumeInfo.NONE)
+                .coding();
         long[] deleted = deletedKeys(localFiles.ecj());
         if (coding != null && coding.encodeEpochNanos() != 0 && coding.encodeEpochNanos() == knownRun) {
             return new Copy(Optional.empty(), deleted);
@@ -105,11 +112,17 @@ public final class ShardBackup implements AutoCloseable {
         receive(responding.keySet().iterator().next(), name, 0, Set.of(EcFileKind.INDEX, EcFileKind.CHECKSUMS));
         receiveShards(name, responding, ratio(coding));
         ecStore.mount(name, -1);
-        EcVolume volume = ecStore.volume(name.id()).orElseThrow(() -> new IOException("the shards of volume " + name + " are unusable"));
-        long live = ecStore.decode(volume, (shard, offset, target) -> {
-            if (!volume.readShard(shard, offset, target)) throw new IOException("shard " + shard + " of volume " + name + " is missing");
-        }, () -> false);
-        return new Copy(live == 0 ? Optional.empty() : Optional.of(new VolumeFiles(name, directory, directory)), deleted);
+        EcVolume volume = ecStore.volume(name.id())
+                .orElseThrow(() -> new IOException("the shards of volume " + name + " are unusable"));
+        long live = ecStore.decode(
+                volume,
+                (shard, offset, target) -> {
+                    if (!volume.readShard(shard, offset, target))
+                        throw new IOException("shard " + shard + " of volume " + name + " is missing");
+                },
+                () -> false);
+        return new Copy(
+                live == 0 ? Optional.empty() : Optional.of(new VolumeFiles(name, directory, directory)), deleted);
     }
 
     /**
@@ -117,7 +130,8 @@ public final class ShardBackup implements AutoCloseable {
      *
      * @return the servers that responded, with their shards
      */
-    private Map<ServerAddress, Integer> receiveJournals(VolumeName name, Map<ServerAddress, Integer> shards) throws IOException {
+    private Map<ServerAddress, Integer> receiveJournals(VolumeName name, Map<ServerAddress, Integer> shards)
+            throws IOException {
         Map<ServerAddress, Integer> responding = new LinkedHashMap<>();
         IOException last = null;
         for (Map.Entry<ServerAddress, Integer> server : shards.entrySet()) {
@@ -134,10 +148,12 @@ public final class ShardBackup implements AutoCloseable {
 
     private static ShardRatio ratio(@Nullable CodingInfo coding) {
         return coding != null && ShardRatio.isValid(coding.dataShards(), coding.parityShards())
-                ? new ShardRatio(coding.dataShards(), coding.parityShards()) : ShardRatio.DEFAULT;
+                ? new ShardRatio(coding.dataShards(), coding.parityShards())
+                : ShardRatio.DEFAULT;
     }
 
-    private void receiveShards(VolumeName name, Map<ServerAddress, Integer> shards, ShardRatio ratio) throws IOException {
+    private void receiveShards(VolumeName name, Map<ServerAddress, Integer> shards, ShardRatio ratio)
+            throws IOException {
         int received = 0;
         IOException last = null;
         // Fetch parity shards only if data shards are missing.
@@ -155,14 +171,24 @@ public final class ShardBackup implements AutoCloseable {
             }
         }
         if (Integer.bitCount(received) < ratio.data()) {
-            throw new IOException("only " + Integer.bitCount(received) + " shards of volume " + name + " are readable, but " + ratio.data() + " are needed" + (last == null ? "" : ": " + last.getMessage()), last);
+            throw new IOException(
+                    "only " + Integer.bitCount(received) + " shards of volume " + name + " are readable, but "
+                            + ratio.data() + " are needed" + (last == null ? "" : ": " + last.getMessage()),
+                    last);
         }
         if ((ratio.dataBits() & ~received) != 0) store.shards().rebuild(name, false, () -> false);
     }
 
-    private void receive(ServerAddress server, VolumeName name, int shardBits, Set<EcFileKind> kinds) throws IOException {
-        store.shards().receive(name, shardBits, kinds, OptionalInt.of(0), Optional.empty(),
-                RemoteShardFiles.from(server, name, files, 0, () -> false));
+    private void receive(ServerAddress server, VolumeName name, int shardBits, Set<EcFileKind> kinds)
+            throws IOException {
+        store.shards()
+                .receive(
+                        name,
+                        shardBits,
+                        kinds,
+                        OptionalInt.of(0),
+                        Optional.empty(),
+                        RemoteShardFiles.from(server, name, files, 0, () -> false));
     }
 
     private long[] deletedKeys(Path journal) throws IOException {
@@ -170,7 +196,8 @@ public final class ShardBackup implements AutoCloseable {
         try (DiskFile file = disk.open(journal, Open.READ)) {
             ByteBuffer keys = ByteBuffer.allocate((int) (file.size() / Long.BYTES * Long.BYTES));
             while (keys.hasRemaining()) {
-                if (file.read(keys, keys.position()) <= 0) throw new IOException(journal + " was truncated while being read");
+                if (file.read(keys, keys.position()) <= 0)
+                    throw new IOException(journal + " was truncated while being read");
             }
             long[] deleted = new long[keys.capacity() / Long.BYTES];
             keys.flip().asLongBuffer().get(deleted);

@@ -41,18 +41,25 @@ final class ShardCalls {
      */
     byte[] read(ServerAddress server, ShardRange range, long keyBits, Duration timeout) throws IOException {
         VolumeEcShardReadRequest request = VolumeEcShardReadRequest.newBuilder()
-                .setVolumeId(range.volume.bits()).setShardId(range.shard).setOffset(range.offset).setSize(range.bytes)
-                .setFileKey(keyBits).setEncodeTsNs(range.encodeEpochNanos).build();
+                .setVolumeId(range.volume.bits())
+                .setShardId(range.shard)
+                .setOffset(range.offset)
+                .setSize(range.bytes)
+                .setFileKey(keyBits)
+                .setEncodeTsNs(range.encodeEpochNanos)
+                .build();
         ByteBuffer bytes = ByteBuffer.allocate(range.bytes);
         try {
             Iterator<VolumeEcShardReadResponse> pieces = VolumeServerGrpc.newBlockingStub(channels.to(server))
-                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS).volumeEcShardRead(request);
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .volumeEcShardRead(request);
             while (pieces.hasNext()) {
                 VolumeEcShardReadResponse piece = pieces.next();
                 if (piece.getIsDeleted()) throw new DeletedElsewhereException(keyBits);
                 boolean sameRun = range.encodeEpochNanos == 0 || piece.getEncodeTsNs() == range.encodeEpochNanos;
                 if (!sameRun || piece.getData().size() > bytes.remaining()) {
-                    throw new IOException("shard " + range.shard + " on " + server + " is from a different encoder run");
+                    throw new IOException(
+                            "shard " + range.shard + " on " + server + " is from a different encoder run");
                 }
                 piece.getData().copyTo(bytes);
             }
@@ -60,7 +67,8 @@ final class ShardCalls {
             throw failed("shard " + range.shard, server, failed);
         }
         if (bytes.hasRemaining()) {
-            throw new IOException("short read of shard " + range.shard + " on " + server + ": " + bytes.remaining() + " bytes missing");
+            throw new IOException("short read of shard " + range.shard + " on " + server + ": " + bytes.remaining()
+                    + " bytes missing");
         }
         return bytes.array();
     }
@@ -70,12 +78,18 @@ final class ShardCalls {
      *
      * @throws IOException if the server fails or does not respond
      */
-    void delete(ServerAddress server, VolumeId volume, String collection, long keyBits, int version, Duration timeout) throws IOException {
+    void delete(ServerAddress server, VolumeId volume, String collection, long keyBits, int version, Duration timeout)
+            throws IOException {
         VolumeEcBlobDeleteRequest request = VolumeEcBlobDeleteRequest.newBuilder()
-                .setVolumeId(volume.bits()).setCollection(collection).setFileKey(keyBits).setVersion(version).build();
+                .setVolumeId(volume.bits())
+                .setCollection(collection)
+                .setFileKey(keyBits)
+                .setVersion(version)
+                .build();
         try {
             VolumeServerGrpc.newBlockingStub(channels.to(server))
-                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS).volumeEcBlobDelete(request);
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .volumeEcBlobDelete(request);
         } catch (StatusRuntimeException failed) {
             throw failed("deletion", server, failed);
         }
@@ -87,7 +101,9 @@ final class ShardCalls {
             VolumeServerGrpc.newBlockingStub(channels.to(server))
                     .withDeadlineAfter(CHECK_TIMEOUT.toMinutes(), TimeUnit.MINUTES)
                     .scrubEcVolume(ScrubEcVolumeRequest.newBuilder()
-                            .addVolumeIds(volume.bits()).setMode(VolumeScrubMode.CHECKSUM).build());
+                            .addVolumeIds(volume.bits())
+                            .setMode(VolumeScrubMode.CHECKSUM)
+                            .build());
         } catch (StatusRuntimeException failed) {
             throw failed("shard verification", server, failed);
         }

@@ -60,7 +60,12 @@ final class ShardHealing {
      * @param bytesPerSecond the read rate limit for checks; 0 for none
      */
     ShardHealing(
-            EcStore store, ShardReads reads, ShardCalls calls, ShardLocations locations, Supplier<String> self, Ticker ticker,
+            EcStore store,
+            ShardReads reads,
+            ShardCalls calls,
+            ShardLocations locations,
+            Supplier<String> self,
+            Ticker ticker,
             long bytesPerSecond) {
         this.store = store;
         this.reads = reads;
@@ -90,13 +95,18 @@ final class ShardHealing {
             if (cancelled.getAsBoolean()) throw new WorkCancelledException();
         }));
         List<String> details = new ArrayList<>();
-        if (found.unknownBits() != 0) details.add("shards " + ShardCalls.text(found.unknownBits()) + " have no checksums and cannot be verified");
+        if (found.unknownBits() != 0)
+            details.add("shards " + ShardCalls.text(found.unknownBits()) + " have no checksums and cannot be verified");
         int broken = 0;
         for (CorruptBlock block : found.corrupt()) {
-            String what = "shard " + block.shard() + " was corrupt between offsets " + block.offset() + " and " + (block.offset() + block.bytes());
+            String what = "shard " + block.shard() + " was corrupt between offsets " + block.offset() + " and "
+                    + (block.offset() + block.bytes());
             boolean restored = restore(volume, check, block);
             if (!restored) broken |= 1 << block.shard();
-            details.add(what + (restored ? " and has been repaired" : " and cannot currently be reconstructed from other shards"));
+            details.add(what
+                    + (restored
+                            ? " and has been repaired"
+                            : " and cannot currently be reconstructed from other shards"));
             LOG.warn("Volume {}: {}", volume.id(), details.getLast());
         }
         return new Result(broken, details);

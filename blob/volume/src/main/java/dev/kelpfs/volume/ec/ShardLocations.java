@@ -102,7 +102,8 @@ public final class ShardLocations {
             long earlier = lookupsStarted.get();
             synchronized (this) {
                 Found last = found;
-                if (last != null && (last.lookup > earlier || (!last.responded && isYounger(last, MIN_INTERVAL)))) return last.holders;
+                if (last != null && (last.lookup > earlier || (!last.responded && isYounger(last, MIN_INTERVAL))))
+                    return last.holders;
                 return query(last);
             }
         }
@@ -146,7 +147,8 @@ public final class ShardLocations {
      *
      * @param stale the result of {@link #holders} that the read used
      */
-    Map<Integer, List<ServerAddress>> holdersInsteadOf(VolumeId volume, Map<Integer, List<ServerAddress>> stale) throws IOException {
+    Map<Integer, List<ServerAddress>> holdersInsteadOf(VolumeId volume, Map<Integer, List<ServerAddress>> stale)
+            throws IOException {
         try {
             return cache.computeIfAbsent(volume, CacheEntry::new).lookUpInsteadOf(stale);
         } catch (InterruptedException interrupted) {

@@ -29,6 +29,7 @@ final class ShardReads {
 
     /** How long to wait for a shard's holder before starting reconstruction from other shards. */
     private static final Duration HOLDER_TIMEOUT = Duration.ofMillis(150);
+
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
     private final ShardCalls client;
@@ -57,7 +58,11 @@ final class ShardReads {
             try {
                 if (volume.readShard(shard, offset, target)) return;
             } catch (IOException failed) {
-                LOG.warn("failed to read local shard {} of volume {}; falling back to other servers: {}", shard, volume.id(), failed.getMessage());
+                LOG.warn(
+                        "failed to read local shard {} of volume {}; falling back to other servers: {}",
+                        shard,
+                        volume.id(),
+                        failed.getMessage());
                 target.position(start);
             }
             target.put(fetch(volume, keyBits, wanted(volume, shard, offset, target.remaining())));
@@ -81,12 +86,14 @@ final class ShardReads {
     ShardSource reconstructed(EcVolume volume, long keyBits, int excludedBits) {
         return (shard, offset, target) -> {
             Map<Integer, List<ServerAddress>> holders = others(locations.holders(volume.id()));
-            target.put(rebuild(volume, keyBits, wanted(volume, shard, offset, target.remaining()), holders, excludedBits));
+            target.put(
+                    rebuild(volume, keyBits, wanted(volume, shard, offset, target.remaining()), holders, excludedBits));
         };
     }
 
     private static ShardRange wanted(EcVolume volume, int shard, long offset, int bytes) {
-        return new ShardRange(volume.id(), shard, offset, bytes, volume.parameters().encodeEpochNanos());
+        return new ShardRange(
+                volume.id(), shard, offset, bytes, volume.parameters().encodeEpochNanos());
     }
 
     private byte[] fetch(EcVolume volume, long keyBits, ShardRange range) throws IOException {
@@ -101,7 +108,8 @@ final class ShardReads {
         }
     }
 
-    private byte[] fetch(EcVolume volume, long keyBits, ShardRange range, Map<Integer, List<ServerAddress>> holders) throws IOException {
+    private byte[] fetch(EcVolume volume, long keyBits, ShardRange range, Map<Integer, List<ServerAddress>> holders)
+            throws IOException {
         try (ParallelCalls<byte[]> calls = new ParallelCalls<>()) {
             List<ServerAddress> direct = holders.getOrDefault(range.shard(), List.of());
             boolean succeeded = false;
@@ -116,7 +124,8 @@ final class ShardReads {
                 succeeded = calls.await(1, READ_TIMEOUT);
             }
             if (succeeded) return calls.responses().getFirst();
-            throw new IOException("cannot read shard " + range.shard() + " at offset " + range.offset() + ": " + calls.failures());
+            throw new IOException(
+                    "cannot read shard " + range.shard() + " at offset " + range.offset() + ": " + calls.failures());
         }
     }
 
@@ -138,19 +147,27 @@ final class ShardReads {
     private record Piece(int shard, byte[] bytes) {}
 
     private byte[] rebuild(
-            EcVolume volume, long keyBits, ShardRange range, Map<Integer, List<ServerAddress>> holders, int excludedBits)
+            EcVolume volume,
+            long keyBits,
+            ShardRange range,
+            Map<Integer, List<ServerAddress>> holders,
+            int excludedBits)
             throws IOException {
         ShardRatio ratio = volume.parameters().ratio();
         try (ParallelCalls<Piece> calls = new ParallelCalls<>()) {
             for (int number = 0; number < ratio.total(); number++) {
                 if (number == range.shard() || ShardBits.has(excludedBits, number)) continue;
                 int shard = number;
-                ShardRange same = new ShardRange(range.volume(), shard, range.offset(), range.bytes(), range.encodeEpochNanos());
-                if (ShardBits.has(volume.shardBits(), shard)) calls.start(() -> new Piece(shard, readLocal(volume, same)));
-                else if (holders.containsKey(shard)) calls.start(() -> new Piece(shard, readFrom(holders.get(shard), same, keyBits)));
+                ShardRange same =
+                        new ShardRange(range.volume(), shard, range.offset(), range.bytes(), range.encodeEpochNanos());
+                if (ShardBits.has(volume.shardBits(), shard))
+                    calls.start(() -> new Piece(shard, readLocal(volume, same)));
+                else if (holders.containsKey(shard))
+                    calls.start(() -> new Piece(shard, readFrom(holders.get(shard), same, keyBits)));
             }
             if (!calls.await(ratio.data(), READ_TIMEOUT)) {
-                throw new IOException("reconstruction needs " + ratio.data() + " shards, but only " + calls.responses().size() + " could be read; " + calls.failures());
+                throw new IOException("reconstruction needs " + ratio.data() + " shards, but only "
+                        + calls.responses().size() + " could be read; " + calls.failures());
             }
             return compute(ratio, range, calls.responses().subList(0, ratio.data()));
         }
@@ -158,7 +175,8 @@ final class ShardReads {
 
     private static byte[] readLocal(EcVolume volume, ShardRange range) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(range.bytes());
-        if (!volume.readShard(range.shard(), range.offset(), bytes)) throw new IOException("shard " + range.shard() + " was unmounted");
+        if (!volume.readShard(range.shard(), range.offset(), bytes))
+            throw new IOException("shard " + range.shard() + " was unmounted");
         return bytes.array();
     }
 
@@ -167,8 +185,13 @@ final class ShardReads {
         sorted.sort(Comparator.comparingInt(Piece::shard));
         byte[][] from = sorted.stream().map(Piece::bytes).toArray(byte[][]::new);
         byte[] computed = new byte[range.bytes()];
-        ReedSolomon.of(ratio).compute(ShardBits.of(sorted.stream().map(Piece::shard).toList()), from, 1 << range.shard(),
-                new byte[][] {computed}, range.bytes());
+        ReedSolomon.of(ratio)
+                .compute(
+                        ShardBits.of(sorted.stream().map(Piece::shard).toList()),
+                        from,
+                        1 << range.shard(),
+                        new byte[][] {computed},
+                        range.bytes());
         return computed;
     }
 
@@ -177,7 +200,9 @@ final class ShardReads {
         String own = self.get();
         Map<Integer, List<ServerAddress>> others = new HashMap<>();
         holders.forEach((shard, servers) -> {
-            List<ServerAddress> remaining = servers.stream().filter(server -> !server.http().equals(own)).toList();
+            List<ServerAddress> remaining = servers.stream()
+                    .filter(server -> !server.http().equals(own))
+                    .toList();
             if (!remaining.isEmpty()) others.put(shard, remaining);
         });
         return others;

@@ -35,7 +35,8 @@ final class ShardScrubs {
      *
      * @throws IOException if the index cannot be read or the scrub was cancelled
      */
-    void run(EcVolume volume, VolumeScrubMode mode, BooleanSupplier cancelled, ScrubEcVolumeResponse.Builder response) throws IOException {
+    void run(EcVolume volume, VolumeScrubMode mode, BooleanSupplier cancelled, ScrubEcVolumeResponse.Builder response)
+            throws IOException {
         boolean broken = false;
         if (mode == VolumeScrubMode.FULL) {
             EcScrub.Result files = EcScrub.run(volume, ecVolumes.stored(volume), cancelled);
@@ -54,8 +55,11 @@ final class ShardScrubs {
             ShardHealing.Result shards = ecVolumes.heal(volume, cancelled);
             add(response, volume, shards.details());
             for (int number : ShardBits.numbers(shards.brokenBits())) {
-                response.addBrokenShardInfos(EcShardInfo.newBuilder().setShardId(number).setSize(volume.layout().shardBytes())
-                        .setCollection(volume.name().collection().text()).setVolumeId(volume.id().bits()));
+                response.addBrokenShardInfos(EcShardInfo.newBuilder()
+                        .setShardId(number)
+                        .setSize(volume.layout().shardBytes())
+                        .setCollection(volume.name().collection().text())
+                        .setVolumeId(volume.id().bits()));
             }
             broken |= shards.brokenBits() != 0;
         }

@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
  */
 record BufferedData(NeedleMetadata metadata, ByteBuf data, Runnable onClose) implements NeedleContent {
     BufferedData(NeedleMetadata metadata, ByteBuf data) {
-        this(metadata, data, () -> { });
+        this(metadata, data, () -> {});
     }
 
     @Override

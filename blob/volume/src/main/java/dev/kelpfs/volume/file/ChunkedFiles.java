@@ -65,7 +65,8 @@ final class ChunkedFiles {
     /** Reads the manifest in a local file, or returns empty if the file does not exist or is not a manifest. */
     Optional<OpenManifest> manifestOf(FileId id) throws IOException {
         Optional<Volume> volume = store.volume(id.volume());
-        if (volume.isEmpty() || !(volume.get().find(id.key()) instanceof FindResult.Hit(var needle))) return Optional.empty();
+        if (volume.isEmpty() || !(volume.get().find(id.key()) instanceof FindResult.Hit(var needle)))
+            return Optional.empty();
         if (needle.isEmpty()) {
             needle.close();
             return Optional.empty();
@@ -77,7 +78,8 @@ final class ChunkedFiles {
 
     /** Like {@link #manifestOf}, but for a file in an erasure-coded volume. */
     Optional<OpenManifest> manifestIn(FoundNeedle needle, NeedleMetadata metadata) throws IOException {
-        try (NeedleStream record = new NeedleStream(needle, metadata, new DiskThreadPool(Runnable::run), buffers, () -> { })) {
+        try (NeedleStream record =
+                new NeedleStream(needle, metadata, new DiskThreadPool(Runnable::run), buffers, () -> {})) {
             return manifest(record);
         }
     }
@@ -143,7 +145,10 @@ final class ChunkedFiles {
         ContentSource content = openLocal(volume.get(), id, chunk, path);
         if (content.bytes() == chunk.bytes()) return content;
         content.close();
-        throw new HttpException(500, "Read chunk needle error: " + id + " has " + content.bytes() + " bytes, but the manifest specifies " + chunk.bytes());
+        throw new HttpException(
+                500,
+                "Read chunk needle error: " + id + " has " + content.bytes() + " bytes, but the manifest specifies "
+                        + chunk.bytes());
     }
 
     /**
@@ -152,8 +157,9 @@ final class ChunkedFiles {
      * @throws HttpException 500 if it is invalid
      */
     static FileId id(ChunkManifest.Chunk chunk) {
-        return chunk.id().orElseThrow(() -> new HttpException(
-                500, "invalid chunk file id in manifest: \"" + chunk.fileId() + "\""));
+        return chunk.id()
+                .orElseThrow(
+                        () -> new HttpException(500, "invalid chunk file id in manifest: \"" + chunk.fileId() + "\""));
     }
 
     private ContentSource openLocal(Volume volume, FileId id, ChunkManifest.Chunk chunk, ManifestPath path)
@@ -189,7 +195,7 @@ final class ChunkedFiles {
         try {
             NeedleMetadata metadata = disk.call(needle::readMetadata);
             read = true;
-            return new NeedleStream(needle, metadata, disk, buffers, () -> { });
+            return new NeedleStream(needle, metadata, disk, buffers, () -> {});
         } finally {
             if (!read) needle.close();
         }

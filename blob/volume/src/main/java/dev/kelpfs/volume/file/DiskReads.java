@@ -39,7 +39,11 @@ final class DiskReads {
      * @param then called on the event loop when the record is complete or the read has failed
      */
     record PendingRead(
-            Exchange exchange, Executor disk, FoundNeedle needle, ByteBuf record, ByteBuffer target,
+            Exchange exchange,
+            Executor disk,
+            FoundNeedle needle,
+            ByteBuf record,
+            ByteBuffer target,
             Consumer<@Nullable IOException> then) {
         /**
          * Retries on the event loop without blocking.

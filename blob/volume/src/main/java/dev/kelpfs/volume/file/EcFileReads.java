@@ -7,8 +7,8 @@ import dev.kelpfs.http.Response;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleRecord;
 import dev.kelpfs.storage.volume.FoundNeedle;
-import dev.kelpfs.volume.ec.ErasureCodedVolume;
 import dev.kelpfs.volume.ec.DeletedElsewhereException;
+import dev.kelpfs.volume.ec.ErasureCodedVolume;
 import dev.kelpfs.volume.file.NeedleReads.ReadRequest;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import io.netty.buffer.ByteBuf;
@@ -43,7 +43,8 @@ final class EcFileReads {
     }
 
     void read(Exchange exchange, ReadRequest readRequest, ErasureCodedVolume volume) {
-        if (limiter.isLimited() || !readNow(exchange, readRequest, volume)) exchange.offload(request -> read(request, readRequest, volume));
+        if (limiter.isLimited() || !readNow(exchange, readRequest, volume))
+            exchange.offload(request -> read(request, readRequest, volume));
     }
 
     /**
@@ -54,7 +55,8 @@ final class EcFileReads {
     private boolean readNow(Exchange exchange, ReadRequest readRequest, ErasureCodedVolume volume) {
         ByteBuf record = null;
         try {
-            if (!(volume.findNow(readRequest.id().key()) instanceof ErasureCodedVolume.Lookup.Found(var needle))) return false;
+            if (!(volume.findNow(readRequest.id().key()) instanceof ErasureCodedVolume.Lookup.Found(var needle)))
+                return false;
             if (needle.isEmpty() || needle.recordBytes() > NeedleReads.WHOLE_RECORD_BYTES) return false;
             int bytes = (int) needle.recordBytes();
             record = exchange.allocator().directBuffer(bytes, bytes);
@@ -75,20 +77,27 @@ final class EcFileReads {
         }
     }
 
-    private Response read(Request request, ReadRequest readRequest, ErasureCodedVolume volume) throws InterruptedException {
+    private Response read(Request request, ReadRequest readRequest, ErasureCodedVolume volume)
+            throws InterruptedException {
         try {
             return respond(request, readRequest, volume.find(readRequest.id().key()));
         } catch (DeletedElsewhereException deleted) {
             return deleted(readRequest, volume);
         } catch (CorruptRecordException | CorruptDataException corrupt) {
             metrics.corruptRecord();
-            LOG.error("{} {}: corrupt shard, reconstructing the file from other shards: {}", request.method(), request.rawPath(),
+            LOG.error(
+                    "{} {}: corrupt shard, reconstructing the file from other shards: {}",
+                    request.method(),
+                    request.rawPath(),
                     corrupt.getMessage());
         } catch (IOException failed) {
             return afterFailure(request, readRequest, failed);
         }
         try {
-            return respond(request, readRequest, volume.findReconstructed(readRequest.id().key()));
+            return respond(
+                    request,
+                    readRequest,
+                    volume.findReconstructed(readRequest.id().key()));
         } catch (IOException failed) {
             return afterFailure(request, readRequest, failed);
         }
@@ -130,11 +139,14 @@ final class EcFileReads {
     }
 
     /** Falls back to another server, which may already have the regular volume if a decode has unmounted the shards. */
-    private Response afterFailure(Request request, ReadRequest readRequest, IOException failure) throws InterruptedException {
+    private Response afterFailure(Request request, ReadRequest readRequest, IOException failure)
+            throws InterruptedException {
         metrics.readFailed();
         LOG.error("{} {} failed: {}", request.method(), request.rawPath(), failure.getMessage());
-        Optional<Response> remote = remoteReads.readFromIntactReplica(request, readRequest.id().volume());
+        Optional<Response> remote =
+                remoteReads.readFromIntactReplica(request, readRequest.id().volume());
         if (remote.isPresent()) return remote.get();
-        return Response.error(500, "file is unavailable because too few shards of its volume are readable; see the server log");
+        return Response.error(
+                500, "file is unavailable because too few shards of its volume are readable; see the server log");
     }
 }

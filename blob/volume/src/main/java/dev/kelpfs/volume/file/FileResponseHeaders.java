@@ -61,13 +61,25 @@ final class FileResponseHeaders {
     }
 
     /** Sets the headers for a chunked file, whose name and type come from its manifest. */
-    static void describe(Response response, FileUrl url, ReadQuery query, NeedleMetadata record, String tag, ChunkManifest manifest) {
+    static void describe(
+            Response response,
+            FileUrl url,
+            ReadQuery query,
+            NeedleMetadata record,
+            String tag,
+            ChunkManifest manifest) {
         describe(response, url, query, record, tag, manifest.name(), manifest.mime());
         response.header(FILE_STORE, CHUNKED);
     }
 
     private static void describe(
-            Response response, FileUrl url, ReadQuery query, NeedleMetadata record, String tag, String storedName, String mime) {
+            Response response,
+            FileUrl url,
+            ReadQuery query,
+            NeedleMetadata record,
+            String tag,
+            String storedName,
+            String mime) {
         ContentHeaders.lastModified(response, record.lastModifiedEpochSeconds());
         response.header(ETAG, tag);
         addVary(response, record);
@@ -86,7 +98,8 @@ final class FileResponseHeaders {
         byte[] json = new byte[stored.remaining()];
         stored.get(json);
         UserMetadata.decode(json).forEach((name, value) -> {
-            if (Response.isHeaderName(name) && !RESERVED.contains(name)) response.header(name, HeaderText.toWire(value));
+            if (Response.isHeaderName(name) && !RESERVED.contains(name))
+                response.header(name, HeaderText.toWire(value));
         });
     }
 }

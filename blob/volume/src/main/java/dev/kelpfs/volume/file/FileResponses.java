@@ -61,8 +61,12 @@ final class FileResponses {
     /** Responds for an empty file. Its record is not read, so there is no cookie to check. */
     Response empty(Request request, ReadRequest readRequest) {
         if (Preconditions.isFailed(request, FileResponseHeaders.EMPTY_TAG, 0)) return Response.of(412);
-        if (Preconditions.isNotModified(request, FileResponseHeaders.EMPTY_TAG, 0)) return FileResponseHeaders.emptyNotModified();
-        return ranges.of(request, Unpooled.EMPTY_BUFFER, UnpooledByteBufAllocator.DEFAULT,
+        if (Preconditions.isNotModified(request, FileResponseHeaders.EMPTY_TAG, 0))
+            return FileResponseHeaders.emptyNotModified();
+        return ranges.of(
+                request,
+                Unpooled.EMPTY_BUFFER,
+                UnpooledByteBufAllocator.DEFAULT,
                 response -> FileResponseHeaders.describeEmpty(response, readRequest.url(), readRequest.query()));
     }
 
@@ -73,7 +77,8 @@ final class FileResponses {
      * @return empty if the caller must use {@link #respond} instead
      */
     Optional<Response> respondNow(Exchange exchange, ReadRequest readRequest, NeedleMetadata record, ByteBuf data) {
-        if ((record.isManifest() && !readRequest.query().rawManifest()) || imageFormat(readRequest, record.name()).isPresent()) {
+        if ((record.isManifest() && !readRequest.query().rawManifest())
+                || imageFormat(readRequest, record.name()).isPresent()) {
             return Optional.empty();
         }
         // The buffer also holds the record's name fields, so keep it until the headers are set.
@@ -84,11 +89,15 @@ final class FileResponses {
             if (other.isPresent()) return other;
             boolean compressed = record.isCompressed() && Gzip.hasMagic(data.nioBuffer());
             boolean inflates = compressed && !Gzip.isAcceptedBy(request);
-            Optional<ByteBuf> sent = inflates ? SmallGzip.inflate(data, exchange.allocator()) : Optional.of(data.retain());
+            Optional<ByteBuf> sent =
+                    inflates ? SmallGzip.inflate(data, exchange.allocator()) : Optional.of(data.retain());
             isKept = sent.isEmpty();
             boolean gzipped = compressed && !inflates;
-            return sent.map(bytes ->
-                    ranges.of(request, bytes, exchange.allocator(), response -> describe(response, readRequest, record, gzipped)));
+            return sent.map(bytes -> ranges.of(
+                    request,
+                    bytes,
+                    exchange.allocator(),
+                    response -> describe(response, readRequest, record, gzipped)));
         } finally {
             if (!isKept) data.release();
         }
@@ -99,7 +108,8 @@ final class FileResponses {
      *
      * @param file ownership passes to this method
      */
-    Response respond(Request request, ReadRequest readRequest, NeedleContent file) throws IOException, InterruptedException {
+    Response respond(Request request, ReadRequest readRequest, NeedleContent file)
+            throws IOException, InterruptedException {
         boolean transferred = false;
         try {
             NeedleMetadata record = file.metadata();
@@ -115,11 +125,16 @@ final class FileResponses {
             boolean inflates = compressed && (imageFormat.isPresent() || !Gzip.isAcceptedBy(request));
             long share = InflateMemory.BYTES_PER_FILE + (file instanceof BufferedData ? file.bytes() : 0);
             if (inflates && !inflating.tryAcquire(share)) {
-                throw new HttpException(503, "too many concurrent decompressions; retry, or send Accept-Encoding: gzip to get the data" + " as stored");
+                throw new HttpException(
+                        503,
+                        "too many concurrent decompressions; retry, or send Accept-Encoding: gzip to get the data"
+                                + " as stored");
             }
             transferred = true;
             ContentSource content = inflates ? inflated(file, share) : file;
-            if (imageFormat.isPresent()) content = images.transform(request, content, imageFormat.get(), readRequest.query().resize());
+            if (imageFormat.isPresent())
+                content = images.transform(
+                        request, content, imageFormat.get(), readRequest.query().resize());
             boolean sentGzipped = compressed && content == file;
             return ranges.of(request, content, response -> describe(response, readRequest, record, sentGzipped));
         } finally {
@@ -145,9 +160,14 @@ final class FileResponses {
         ChunkManifest manifest = open.content();
         ContentSource content = chunks.file(open, readRequest.id(), path);
         Optional<ImageFormat> imageFormat = imageFormat(readRequest, manifest.name());
-        if (imageFormat.isPresent()) content = images.transform(request, content, imageFormat.get(), readRequest.query().resize());
-        return ranges.of(request, content, response ->
-                FileResponseHeaders.describe(response, readRequest.url(), readRequest.query(), record, tag(record, false), manifest));
+        if (imageFormat.isPresent())
+            content = images.transform(
+                    request, content, imageFormat.get(), readRequest.query().resize());
+        return ranges.of(
+                request,
+                content,
+                response -> FileResponseHeaders.describe(
+                        response, readRequest.url(), readRequest.query(), record, tag(record, false), manifest));
     }
 
     private void describe(Response response, ReadRequest readRequest, NeedleMetadata record, boolean compressed) {
@@ -189,7 +209,8 @@ final class FileResponses {
     private static Optional<ImageFormat> imageFormat(ReadRequest readRequest, String storedName) {
         ResizeRequest request = readRequest.query().resize();
         if (request == ResizeRequest.NONE) return Optional.empty();
-        return ImageFormat.ofExtension(readRequest.url().extensionOr(storedName)).filter(request::changes);
+        return ImageFormat.ofExtension(readRequest.url().extensionOr(storedName))
+                .filter(request::changes);
     }
 
     /**

@@ -39,16 +39,29 @@ public final class FileRoutes {
      * @param readMode how to handle reads of volumes on other servers
      */
     public FileRoutes(FileServices services, Supplier<String> self, ReadMode readMode) {
-        RangeResponses ranges = new RangeResponses(RangeRules.STANDARD, services.environment().random());
+        RangeResponses ranges =
+                new RangeResponses(RangeRules.STANDARD, services.environment().random());
         FileResponses responses = new FileResponses(services, ranges);
         RemoteReads remoteReads = new RemoteReads(services, self, readMode);
         VolumeMetrics metrics = services.metrics();
         InFlightLimiter downloads = limiter(services.limits().downloads(), metrics::downloadThrottled);
         InFlightLimiter uploads = limiter(services.limits().uploads(), metrics::uploadThrottled);
-        metrics.gauge("in_flight_download_size", "in-flight download bytes counted against the limit", out -> out.call((double) downloads.inFlightBytes()));
-        metrics.gauge("in_flight_upload_size", "in-flight upload bytes counted against the limit", out -> out.call((double) uploads.inFlightBytes()));
-        metrics.gauge("concurrent_download_limit", "limit on in-flight download bytes; 0 if unlimited", out -> out.call((double) services.limits().downloads().limitBytes()));
-        metrics.gauge("concurrent_upload_limit", "limit on in-flight upload bytes; 0 if unlimited", out -> out.call((double) services.limits().uploads().limitBytes()));
+        metrics.gauge(
+                "in_flight_download_size",
+                "in-flight download bytes counted against the limit",
+                out -> out.call((double) downloads.inFlightBytes()));
+        metrics.gauge(
+                "in_flight_upload_size",
+                "in-flight upload bytes counted against the limit",
+                out -> out.call((double) uploads.inFlightBytes()));
+        metrics.gauge(
+                "concurrent_download_limit",
+                "limit on in-flight download bytes; 0 if unlimited",
+                out -> out.call((double) services.limits().downloads().limitBytes()));
+        metrics.gauge(
+                "concurrent_upload_limit",
+                "limit on in-flight upload bytes; 0 if unlimited",
+                out -> out.call((double) services.limits().uploads().limitBytes()));
         RecordReads records = new RecordReads(services.volumes().store());
         reads = new NeedleReads(services, records, responses, remoteReads, downloads);
         RecordAppender appender = new RecordAppender(services);
@@ -72,7 +85,8 @@ public final class FileRoutes {
                 .fallback(HttpMethod.DELETE, EventLoopHandler.blocking(deletes))
                 .fallback(HttpMethod.OPTIONS, this::adminOptions)
                 .fallback(exchange -> {
-                    throw new HttpException(400, "unsupported method " + exchange.request().method());
+                    throw new HttpException(
+                            400, "unsupported method " + exchange.request().method());
                 });
     }
 
@@ -82,16 +96,22 @@ public final class FileRoutes {
                 .fallback(HttpMethod.HEAD, reads)
                 .fallback(HttpMethod.OPTIONS, exchange -> options(exchange, "GET, OPTIONS"))
                 .fallback(exchange -> {
-                    throw new HttpException(405, "this port is read-only; send the request to this server's main HTTP port");
+                    throw new HttpException(
+                            405, "this port is read-only; send the request to this server's main HTTP port");
                 });
     }
 
     /** Handles OPTIONS, which other Kelp servers use to negotiate replicating small files as messages. */
     private void adminOptions(Exchange exchange) {
         Request request = exchange.request();
-        boolean requestsUpgrade = ReplicaWriteMessage.PROTOCOL.equals(request.headers().get(HttpHeaderNames.UPGRADE))
-                && request.contentLength() == 0 && whiteList.admits(request.remoteAddress().getAddress());
-        if (requestsUpgrade) exchange.upgradeToMessages(ReplicaWriteMessage.PROTOCOL, replicasFrom(request.remoteAddress().getAddress()));
+        boolean requestsUpgrade =
+                ReplicaWriteMessage.PROTOCOL.equals(request.headers().get(HttpHeaderNames.UPGRADE))
+                        && request.contentLength() == 0
+                        && whiteList.admits(request.remoteAddress().getAddress());
+        if (requestsUpgrade)
+            exchange.upgradeToMessages(
+                    ReplicaWriteMessage.PROTOCOL,
+                    replicasFrom(request.remoteAddress().getAddress()));
         else options(exchange, "PUT, POST, GET, DELETE, OPTIONS");
     }
 

@@ -24,7 +24,13 @@ import java.util.random.RandomGenerator;
 
 /** The services shared by the read, write and delete handlers. */
 public record FileServices(
-        Volumes volumes, Access access, Limits limits, Cluster cluster, Content content, Environment environment, VolumeMetrics metrics) {
+        Volumes volumes,
+        Access access,
+        Limits limits,
+        Cluster cluster,
+        Content content,
+        Environment environment,
+        VolumeMetrics metrics) {
 
     /**
      * This server's volumes.
@@ -86,8 +92,13 @@ public record FileServices(
     public FileServices withStore(Store other, VolumeMetrics separateMetrics) {
         TokenKey none = new TokenKey("", 0, environment.clock);
         return new FileServices(
-                new Volumes(other, volumes.ecVolumes, volumes.healing, volumes.directories), new Access(WhiteList.of(List.of()), none, none),
-                limits, cluster, content, environment, separateMetrics);
+                new Volumes(other, volumes.ecVolumes, volumes.healing, volumes.directories),
+                new Access(WhiteList.of(List.of()), none, none),
+                limits,
+                cluster,
+                content,
+                environment,
+                separateMetrics);
     }
 
     ChunkedFiles chunks() {

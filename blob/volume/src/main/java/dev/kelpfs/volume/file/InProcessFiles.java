@@ -58,7 +58,11 @@ public final class InProcessFiles {
     private final VolumeMetrics metrics;
 
     InProcessFiles(
-            FileServices services, RecordAppender appender, RecordReads records, InFlightLimiter uploads, InFlightLimiter downloads) {
+            FileServices services,
+            RecordAppender appender,
+            RecordReads records,
+            InFlightLimiter uploads,
+            InFlightLimiter downloads) {
         this.store = services.volumes().store();
         this.appender = appender;
         this.replicas = new ReplicaSender(services);
@@ -114,9 +118,13 @@ public final class InProcessFiles {
         if (file.data.length > fileLimitBytes) throw UploadBuffers.overLimit(fileLimitBytes);
         NeedleDraft record = NeedleDraft.of(id.key(), id.cookie())
                 .data(file.data.length == 0 ? List.of() : List.of(ByteBuffer.wrap(file.data)))
-                .lastModified(clock.instant().getEpochSecond()).compressed(file.gzipped).keepingStoredTime().build();
+                .lastModified(clock.instant().getEpochSecond())
+                .compressed(file.gzipped)
+                .keepingStoredTime()
+                .build();
         if (volume.placement().replicaCount() == 1) {
-            appender.appendPreferInline(volume, id, record, file.synced ? Durability.POWER_LOSS : Durability.PROCESS_DEATH);
+            appender.appendPreferInline(
+                    volume, id, record, file.synced ? Durability.POWER_LOSS : Durability.PROCESS_DEATH);
             return;
         }
         List<String> peers = replicas.peers(volume);
@@ -127,8 +135,18 @@ public final class InProcessFiles {
 
     private static ReplicaWrite replicaWrite(NewFile file, NeedleDraft record) {
         return new ReplicaWrite(
-                "/" + file.id, record.data(), record.checksum(), file.gzipped, false, "", "", Map.of(), record.lastModifiedEpochSeconds(),
-                Ttl.NONE, file.synced, file.token);
+                "/" + file.id,
+                record.data(),
+                record.checksum(),
+                file.gzipped,
+                false,
+                "",
+                "",
+                Map.of(),
+                record.lastModifiedEpochSeconds(),
+                Ttl.NONE,
+                file.synced,
+                file.token);
     }
 
     /**
@@ -137,7 +155,8 @@ public final class InProcessFiles {
      * @param then takes ownership of the data and builds the response, or returns empty to defer to {@code otherwise}
      * @param otherwise handles the request if the data is not readily available locally
      */
-    public void read(Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> then, BlockingHandler otherwise) {
+    public void read(
+            Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> then, BlockingHandler otherwise) {
         Optional<Volume> volume = downloads.isLimited() ? Optional.empty() : store.volume(id.volume());
         if (volume.isEmpty() || !(volume.get().find(id.key()) instanceof FindResult.Hit(var needle))) {
             exchange.offload(otherwise);
@@ -152,7 +171,8 @@ public final class InProcessFiles {
         records.read(exchange, volume.get(), needle, new RecordReads.Receiver() {
             @Override
             public void read(NeedleMetadata record, ByteBuf data) {
-                Optional<ByteBuf> plain = opened.isServable(record, id) ? plain(exchange, record, data) : Optional.empty();
+                Optional<ByteBuf> plain =
+                        opened.isServable(record, id) ? plain(exchange, record, data) : Optional.empty();
                 if (plain.isEmpty()) data.release();
                 metrics.finished(RequestKind.GET, plain.isPresent() ? OK : NOT_FOUND, ticker.nanos() - startNanos);
                 plain.flatMap(then).ifPresentOrElse(exchange::respond, () -> exchange.offload(otherwise));

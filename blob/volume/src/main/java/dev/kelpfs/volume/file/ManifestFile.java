@@ -27,7 +27,10 @@ record ManifestFile(OpenManifest open, ManifestPath path, ChunkedFiles chunks) i
     @Override
     public void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
         if (!manifest().chunks().isEmpty() && manifest().chunks().get(0).offset() > 0) {
-            throw new HttpException(500, "Invalid range: the manifest's first chunk starts at byte " + manifest().chunks().get(0).offset() + ", expected 0");
+            throw new HttpException(
+                    500,
+                    "Invalid range: the manifest's first chunk starts at byte "
+                            + manifest().chunks().get(0).offset() + ", expected 0");
         }
         long start = 0;
         for (ChunkManifest.Chunk chunk : manifest().chunks()) {

@@ -11,6 +11,7 @@ final class MissingFile {
     private MissingFile() {}
 
     static Response response(VolumeId volume) {
-        return Response.error(404, "volume " + volume + " has no file with this id: it was deleted, has expired or never existed");
+        return Response.error(
+                404, "volume " + volume + " has no file with this id: it was deleted, has expired or never existed");
     }
 }

@@ -20,9 +20,9 @@ import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
+import dev.kelpfs.volume.ec.DeletedElsewhereException;
 import dev.kelpfs.volume.ec.ErasureCodedVolume;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
-import dev.kelpfs.volume.ec.DeletedElsewhereException;
 import dev.kelpfs.volume.location.ReplicaLocator;
 import dev.kelpfs.volume.manifest.ManifestPath;
 import dev.kelpfs.volume.replication.ForwardedChanges;
@@ -77,10 +77,12 @@ final class NeedleDeletes implements BlockingHandler {
         FileUrl url = FileUrl.of(request.path());
         FileId id = id(url);
         tokens.require(request, url);
-        if (store.volume(id.volume()).isEmpty() && ecVolumes.volume(id.volume()).isEmpty()) return forwardDelete(request, id);
+        if (store.volume(id.volume()).isEmpty() && ecVolumes.volume(id.volume()).isEmpty())
+            return forwardDelete(request, id);
         if (!isReplicate(request)) UploadChecks.requireNoConditions(request);
         ManifestPath path = ManifestPath.of(request.header(ManifestPath.HEADER).orElse(""));
-        Deletion deletion = delete(request, id, path, new PeerDelete(request.rawPath(), tokens.tokenToForward(request)));
+        Deletion deletion =
+                delete(request, id, path, new PeerDelete(request.rawPath(), tokens.tokenToForward(request)));
         return JsonResponses.of(request, deletion.status, new JsonObject().put("size", deletion.bytes));
     }
 
@@ -88,9 +90,11 @@ final class NeedleDeletes implements BlockingHandler {
     private Response forwardDelete(Request request, FileId id) {
         if (ForwardedRequest.isForwarded(request)) return ForwardedRequest.volumeAbsentResponse();
         if (isReplicate(request) || id.volume().equals(NO_VOLUME)) return notFound(request);
-        List<String> path = request.header(ManifestPath.HEADER).map(text -> List.of(ManifestPath.HEADER, text)).orElse(List.of());
-        ForwardedChanges.Result result = replicas.forwarded().delete(
-                id.volume(), request.rawPath(), request.rawQuery(), tokens.tokenToForward(request), path);
+        List<String> path = request.header(ManifestPath.HEADER)
+                .map(text -> List.of(ManifestPath.HEADER, text))
+                .orElse(List.of());
+        ForwardedChanges.Result result = replicas.forwarded()
+                .delete(id.volume(), request.rawPath(), request.rawQuery(), tokens.tokenToForward(request), path);
         return switch (result) {
             case ForwardedChanges.Result.Responded(var response) -> ProxiedRead.relay(response);
             case ForwardedChanges.Result.NotFound _ -> notFound(request);
@@ -103,7 +107,8 @@ final class NeedleDeletes implements BlockingHandler {
     }
 
     private static Response notFound(Request request) {
-        return JsonResponses.of(request, Deletion.NOT_FOUND.status, new JsonObject().put("size", Deletion.NOT_FOUND.bytes));
+        return JsonResponses.of(
+                request, Deletion.NOT_FOUND.status, new JsonObject().put("size", Deletion.NOT_FOUND.bytes));
     }
 
     /**
@@ -116,7 +121,8 @@ final class NeedleDeletes implements BlockingHandler {
         static final Deletion NOT_FOUND = new Deletion(404, 0);
     }
 
-    private Deletion delete(Request request, FileId id, ManifestPath path, PeerDelete peerDelete) throws InterruptedException {
+    private Deletion delete(Request request, FileId id, ManifestPath path, PeerDelete peerDelete)
+            throws InterruptedException {
         Optional<Volume> mounted = store.volume(id.volume());
         if (mounted.isEmpty()) {
             Optional<ErasureCodedVolume> shards = ecVolumes.volume(id.volume());
@@ -135,13 +141,15 @@ final class NeedleDeletes implements BlockingHandler {
             throw new HttpException(400, "File Random Cookie does not match.");
         }
         boolean chunked = record.get().isManifest() && !isReplicate(request);
-        OptionalLong wholeBytes = chunked ? deleteChunks(request, id, path, () -> chunks.manifestOf(id)) : OptionalLong.empty();
+        OptionalLong wholeBytes =
+                chunked ? deleteChunks(request, id, path, () -> chunks.manifestOf(id)) : OptionalLong.empty();
         Deletion deletion = delete(request, volume, id, empty, peerDelete);
         return wholeBytes.isPresent() ? new Deletion(deletion.status, wholeBytes.getAsLong()) : deletion;
     }
 
     /** Deletes a file from an erasure-coded volume, which propagates the deletion to the other servers itself. */
-    private Deletion deleteErasureCoded(Request request, ErasureCodedVolume volume, FileId id, ManifestPath path) throws InterruptedException {
+    private Deletion deleteErasureCoded(Request request, ErasureCodedVolume volume, FileId id, ManifestPath path)
+            throws InterruptedException {
         try {
             Optional<FoundNeedle> needle = volume.find(id.key());
             if (needle.isEmpty()) {
@@ -152,7 +160,8 @@ final class NeedleDeletes implements BlockingHandler {
             NeedleMetadata record = needle.get().readMetadata();
             if (!record.hasCookie(id.cookie())) throw new HttpException(400, "File Random Cookie does not match.");
             if (record.isManifest() && !isReplicate(request)) {
-                bytes = deleteChunks(request, id, path, () -> chunks.manifestIn(needle.get(), record)).orElse(bytes);
+                bytes = deleteChunks(request, id, path, () -> chunks.manifestIn(needle.get(), record))
+                        .orElse(bytes);
             }
             volume.delete(id.key());
             return new Deletion(202, bytes);
@@ -170,18 +179,24 @@ final class NeedleDeletes implements BlockingHandler {
      * @return the size given in the manifest, or empty if the file is flagged as a manifest but is not one and so has
      *     no chunks; SeaweedFS servers store such files
      */
-    private OptionalLong deleteChunks(Request request, FileId id, ManifestPath path, ManifestRead read) throws InterruptedException {
+    private OptionalLong deleteChunks(Request request, FileId id, ManifestPath path, ManifestRead read)
+            throws InterruptedException {
         try {
             Optional<OpenManifest> found = read.read();
             if (found.isEmpty()) return OptionalLong.empty();
             try (OpenManifest open = found.get()) {
                 ChunkManifest manifest = open.content();
-                chunks.deleteAll(manifest, path.with(id), (chunk, inner) ->
-                        delete(request, chunk, inner, new PeerDelete("/" + chunk, tokens.issue(chunk))));
+                chunks.deleteAll(
+                        manifest,
+                        path.with(id),
+                        (chunk, inner) ->
+                                delete(request, chunk, inner, new PeerDelete("/" + chunk, tokens.issue(chunk))));
                 return OptionalLong.of(manifest.sizeBytes());
             }
         } catch (IOException unreadable) {
-            throw new HttpException(500, "Load chunks manifest error: " + reasons.of(unreadable.getMessage()) + "; nothing was deleted");
+            throw new HttpException(
+                    500,
+                    "Load chunks manifest error: " + reasons.of(unreadable.getMessage()) + "; nothing was deleted");
         }
     }
 
@@ -216,7 +231,10 @@ final class NeedleDeletes implements BlockingHandler {
             return expired ? Optional.empty() : Optional.of(record);
         } catch (CorruptRecordException corrupt) {
             LOG.error("DELETE {}: corrupt record: {}", request.rawPath(), corrupt.getMessage());
-            throw new HttpException(500, "Deletion Failed: the record is corrupt on this server, so its cookie cannot be verified;" + " nothing was deleted. Run weed compact -dropUnreadable to drop a volume's corrupt records");
+            throw new HttpException(
+                    500,
+                    "Deletion Failed: the record is corrupt on this server, so its cookie cannot be verified;"
+                            + " nothing was deleted. Run weed compact -dropUnreadable to drop a volume's corrupt records");
         } catch (IOException failed) {
             // A read error may be transient, so the file must not be reported as deleted.
             LOG.error("DELETE {}: failed to read the record: {}", request.rawPath(), failed.getMessage());
@@ -242,7 +260,8 @@ final class NeedleDeletes implements BlockingHandler {
                 case DeleteResult.Unmounted _ -> Deletion.NOT_FOUND;
                 case DeleteResult.WrongCookie _ -> throw new HttpException(400, "File Random Cookie does not match.");
                 case DeleteResult.ReadOnly(var reason) ->
-                    throw new HttpException(500, "Deletion Failed: volume " + volume.id() + " is read only: " + reasons.of(reason));
+                    throw new HttpException(
+                            500, "Deletion Failed: volume " + volume.id() + " is read only: " + reasons.of(reason));
                 case DeleteResult.DiskFull(var detail) ->
                     throw new HttpException(500, "Deletion Failed: " + reasons.of(detail));
                 case DeleteResult.Busy _ ->
@@ -283,8 +302,9 @@ final class NeedleDeletes implements BlockingHandler {
         if (peers.isEmpty()) return 0;
         return switch (replicas.delete(volume.id(), peerDelete.rawPath, peerDelete.token, peers)) {
             case ReplicationResult.Replicated(long deletedBytes) -> deletedBytes;
-            case ReplicationResult.Failed(var reason) -> throw new HttpException(
-                    500, "Deletion Failed: not deleted on all replicas: " + reason + "; retry the delete");
+            case ReplicationResult.Failed(var reason) ->
+                throw new HttpException(
+                        500, "Deletion Failed: not deleted on all replicas: " + reason + "; retry the delete");
         };
     }
 }

@@ -52,7 +52,11 @@ final class NeedleReads implements EventLoopHandler {
     private final EcFileReads ecReads;
 
     NeedleReads(
-            FileServices services, RecordReads records, FileResponses responses, RemoteReads remoteReads, InFlightLimiter limiter) {
+            FileServices services,
+            RecordReads records,
+            FileResponses responses,
+            RemoteReads remoteReads,
+            InFlightLimiter limiter) {
         this.records = records;
         this.limiter = limiter;
         this.store = services.volumes().store();
@@ -74,7 +78,10 @@ final class NeedleReads implements EventLoopHandler {
         try {
             id = url.id();
         } catch (IllegalArgumentException noFileId) {
-            throw new HttpException(400, "invalid file id in path: " + noFileId.getMessage() + "; expected a volume id, a comma, and the key and cookie in hex, such as /3,01637037d6");
+            throw new HttpException(
+                    400,
+                    "invalid file id in path: " + noFileId.getMessage()
+                            + "; expected a volume id, a comma, and the key and cookie in hex, such as /3,01637037d6");
         }
         ReadRequest readRequest = new ReadRequest(url, id, ReadQuery.of(request));
         Optional<Volume> volume = store.volume(id.volume());
@@ -84,8 +91,11 @@ final class NeedleReads implements EventLoopHandler {
             else read(exchange, plain);
             return;
         }
-        ecVolumes.volume(id.volume()).ifPresentOrElse(
-                shards -> ecReads.read(exchange, readRequest, shards), () -> remoteReads.read(exchange, id.volume()));
+        ecVolumes
+                .volume(id.volume())
+                .ifPresentOrElse(
+                        shards -> ecReads.read(exchange, readRequest, shards),
+                        () -> remoteReads.read(exchange, id.volume()));
     }
 
     /** A parsed read request. */
@@ -101,16 +111,18 @@ final class NeedleReads implements EventLoopHandler {
 
     private void read(Exchange exchange, PlainRead plain) {
         switch (plain.find()) {
-            case FindResult.Missing _, FindResult.Deleted _, FindResult.Unmounted _ -> exchange.respond(notFound(plain));
+            case FindResult.Missing _, FindResult.Deleted _, FindResult.Unmounted _ ->
+                exchange.respond(notFound(plain));
             case FindResult.Hit(var needle) -> {
                 if (needle.isEmpty()) {
                     needle.close();
                     exchange.respond(responses.empty(exchange.request(), plain.readRequest()));
-                } else if (needle.recordBytes() <= (exchange.shouldStreamResponse() ? SMALL_RECORD_BYTES : WHOLE_RECORD_BYTES)) {
+                } else if (needle.recordBytes()
+                        <= (exchange.shouldStreamResponse() ? SMALL_RECORD_BYTES : WHOLE_RECORD_BYTES)) {
                     readWhole(exchange, plain, needle);
                 } else {
                     needle.close();
-                    exchange.offload(request -> readStreamed(exchange, plain, () -> { }));
+                    exchange.offload(request -> readStreamed(exchange, plain, () -> {}));
                 }
             }
         }
@@ -144,7 +156,8 @@ final class NeedleReads implements EventLoopHandler {
         needle.close();
         if (empty) return responses.empty(request, plain.readRequest());
         if (limiter.isFull() && plain.volume().placement().replicaCount() > 1) {
-            Optional<Response> remote = remoteReads.readFromOtherReplica(request, plain.readRequest().id().volume());
+            Optional<Response> remote = remoteReads.readFromOtherReplica(
+                    request, plain.readRequest().id().volume());
             if (remote.isPresent()) {
                 metrics.downloadThrottled();
                 return remote.get();
@@ -167,7 +180,8 @@ final class NeedleReads implements EventLoopHandler {
         boolean transferred = false;
         try {
             DiskThreadPool disk = new DiskThreadPool(store.diskExecutor(plain.volume()));
-            NeedleStream file = new NeedleStream(needle, disk.call(needle::readMetadata), disk, exchange.allocator(), onClose);
+            NeedleStream file =
+                    new NeedleStream(needle, disk.call(needle::readMetadata), disk, exchange.allocator(), onClose);
             transferred = true;
             return respond(exchange.request(), plain, file);
         } catch (IOException failed) {
@@ -198,8 +212,11 @@ final class NeedleReads implements EventLoopHandler {
     private Response afterFailure(Request request, PlainRead plain, IOException failure) throws InterruptedException {
         Response errorResponse = failed(request, failure);
         if (plain.volume().placement().replicaCount() == 1) return errorResponse;
-        if (isCorruption(failure)) healing.request(plain.volume().id(), plain.readRequest().id().key());
-        return remoteReads.readFromIntactReplica(request, plain.readRequest().id().volume()).orElse(errorResponse);
+        if (isCorruption(failure))
+            healing.request(plain.volume().id(), plain.readRequest().id().key());
+        return remoteReads
+                .readFromIntactReplica(request, plain.readRequest().id().volume())
+                .orElse(errorResponse);
     }
 
     private Response failed(Request request, IOException failure) {
@@ -208,9 +225,11 @@ final class NeedleReads implements EventLoopHandler {
         metrics.readFailed();
         LOG.error("{} {} failed: {}", request.method(), request.rawPath(), failure.getMessage());
         // The failure message contains local file names, so it goes only to the log.
-        return Response.error(500, corrupt
-                ? "this server's replica of the file is corrupt, and no other replica could be read"
-                : "could not read the file; see the server log");
+        return Response.error(
+                500,
+                corrupt
+                        ? "this server's replica of the file is corrupt, and no other replica could be read"
+                        : "could not read the file; see the server log");
     }
 
     private static boolean isCorruption(IOException failure) {

@@ -26,6 +26,7 @@ final class NeedleStream implements NeedleContent {
 
     /** Minimum size for using {@code sendfile}, which is slower for smaller data. */
     private static final int MIN_SENDFILE_BYTES = 256 << 10;
+
     private static final int SENDFILE_PIECE_BYTES = 512 << 10;
 
     private final FoundNeedle needle;
@@ -40,6 +41,7 @@ final class NeedleStream implements NeedleContent {
      * not yet sent.
      */
     private final AtomicInteger refCount = new AtomicInteger(1);
+
     private boolean closed;
 
     /**
@@ -48,7 +50,11 @@ final class NeedleStream implements NeedleContent {
      * @param onClose called once by {@link #close}
      */
     NeedleStream(
-            FoundNeedle needle, NeedleMetadata metadata, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose) {
+            FoundNeedle needle,
+            NeedleMetadata metadata,
+            DiskThreadPool disk,
+            ByteBufAllocator buffers,
+            Runnable onClose) {
         this.onClose = onClose;
         this.needle = needle;
         this.metadata = metadata;
@@ -88,7 +94,8 @@ final class NeedleStream implements NeedleContent {
      * into the page cache so that the event loop does not wait for the disk. The buffer is small enough to fit in the
      * CPU cache.
      */
-    private void send(BodySink sink, long from, long count, @Nullable CRC32C crc) throws IOException, InterruptedException {
+    private void send(BodySink sink, long from, long count, @Nullable CRC32C crc)
+            throws IOException, InterruptedException {
         long end = from + count;
         for (long at = from; at < end; ) {
             long start = at;
@@ -147,7 +154,8 @@ final class NeedleStream implements NeedleContent {
         }
     }
 
-    private void copy(BodySink sink, long from, long count, @Nullable CRC32C crc) throws IOException, InterruptedException {
+    private void copy(BodySink sink, long from, long count, @Nullable CRC32C crc)
+            throws IOException, InterruptedException {
         long end = from + count;
         for (long at = from; at < end; ) {
             ByteBuf piece = piece(at, (int) Math.min(sink.pieceBytes(), end - at));

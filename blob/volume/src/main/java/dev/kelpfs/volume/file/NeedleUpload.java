@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class NeedleUpload {
     /** Content headers that are stored alongside the user metadata. {@code Content-Type} has a dedicated field. */
     private static final String CONTENT_ENCODING = "Content-Encoding";
+
     private static final String CONTENT_LANGUAGE = "Content-Language";
 
     private final Request request;
@@ -70,7 +71,8 @@ final class NeedleUpload {
 
     /** Returns whether the upload must be sent to other replicas. */
     boolean hasReplicas() {
-        return !query.replicate() && (volume.isEmpty() || volume.get().placement().replicaCount() > 1);
+        return !query.replicate()
+                && (volume.isEmpty() || volume.get().placement().replicaCount() > 1);
     }
 
     /** Completes the <em>parsed</em> stage. */
@@ -78,7 +80,8 @@ final class NeedleUpload {
         file = found;
         metadata = UserMetadata.of(request.headers());
         String encoding = found.head().compressed() ? "" : found.head().encoding();
-        String language = query.replicate() ? "" : request.header(CONTENT_LANGUAGE).orElse("");
+        String language =
+                query.replicate() ? "" : request.header(CONTENT_LANGUAGE).orElse("");
         if (encoding.isEmpty() && language.isEmpty()) return;
         Map<String, String> all = new LinkedHashMap<>(metadata);
         if (!encoding.isEmpty()) all.put(CONTENT_ENCODING, encoding);
@@ -136,8 +139,17 @@ final class NeedleUpload {
      */
     ReplicaWrite replicaWrite(String token) {
         return new ReplicaWrite(
-                request.rawPath(), record().data(), record().checksum(), record().isCompressed(), query.manifest(),
-                file().head().name(), file().head().mime(), metadata, query.modifiedEpochSeconds(),
-                query.ttl(), query.fsync(), token);
+                request.rawPath(),
+                record().data(),
+                record().checksum(),
+                record().isCompressed(),
+                query.manifest(),
+                file().head().name(),
+                file().head().mime(),
+                metadata,
+                query.modifiedEpochSeconds(),
+                query.ttl(),
+                query.fsync(),
+                token);
     }
 }

@@ -79,8 +79,11 @@ final class NeedleWrites implements EventLoopHandler {
         // Prevents a deadlock: two servers whose memory is full of uploads waiting on each other must still accept each
         // other's replica writes.
         long forReplicas = services.limits().bodyMemoryBytes() / REPLICA_MEMORY_FRACTION;
-        this.replicaMemory = new UploadMemory(forReplicas, services.environment().ticker());
-        this.memory = new UploadMemory(services.limits().bodyMemoryBytes() - forReplicas, services.environment().ticker());
+        this.replicaMemory =
+                new UploadMemory(forReplicas, services.environment().ticker());
+        this.memory = new UploadMemory(
+                services.limits().bodyMemoryBytes() - forReplicas,
+                services.environment().ticker());
         this.buffers = services.environment().buffers();
         this.fileLimitBytes = services.limits().fileBytes();
         this.clock = services.environment().clock();
@@ -105,7 +108,9 @@ final class NeedleWrites implements EventLoopHandler {
         long contentLength = request.contentLength();
         if (limiter.isLimited() && !upload.query().replicate()) {
             exchange.offload(_ -> storeLimited(upload));
-        } else if (upload.volume().isPresent() && contentLength != Request.UNKNOWN_LENGTH && contentLength <= MAX_INLINE_BODY_BYTES
+        } else if (upload.volume().isPresent()
+                && contentLength != Request.UNKNOWN_LENGTH
+                && contentLength <= MAX_INLINE_BODY_BYTES
                 && !exchange.shouldStreamRequest()) {
             exchange.collect(MAX_INLINE_BODY_BYTES, body -> storeInline(exchange, upload, body));
         } else {
@@ -131,7 +136,10 @@ final class NeedleWrites implements EventLoopHandler {
             throw new HttpException(500, "volume " + id.volume() + " is not on this server; cannot store the replica");
         }
         if (volume.isEmpty() && ecVolumes.volume(id.volume()).isPresent()) {
-            throw new HttpException(500, "volume " + id.volume() + " is read only: it is erasure-coded; request a new file id from a master");
+            throw new HttpException(
+                    500,
+                    "volume " + id.volume()
+                            + " is read only: it is erasure-coded; request a new file id from a master");
         }
         if (!query.replicate()) {
             UploadChecks.check(request, volume);
@@ -151,9 +159,11 @@ final class NeedleWrites implements EventLoopHandler {
     /** Stores an upload on the event loop, unless that would block. */
     private void storeInline(Exchange exchange, NeedleUpload upload, ByteBuf body) {
         try {
-            upload.parsed(UploadParser.inMemory(upload.request(), upload.format(), upload.query().typeRule(), body));
+            upload.parsed(UploadParser.inMemory(
+                    upload.request(), upload.format(), upload.query().typeRule(), body));
             check(upload);
-            boolean syncs = upload.query().fsync() || upload.volume().orElseThrow().alwaysSyncs();
+            boolean syncs =
+                    upload.query().fsync() || upload.volume().orElseThrow().alwaysSyncs();
             Optional<PreparedFile> prepared = syncs ? Optional.empty() : PreparedFile.ofSmall(upload, rotation);
             if (prepared.isEmpty()) {
                 exchange.offload(_ -> prepareAndStore(upload));
@@ -247,12 +257,14 @@ final class NeedleWrites implements EventLoopHandler {
                 share, request.remoteAddress().getAddress(), buffers, fileLimitBytes, MAX_MEMORY_WAIT, ticker)) {
             // Reserve before reading the body, so that queued uploads use no memory.
             body.reserve(contentLength != Request.UNKNOWN_LENGTH ? contentLength : UploadBuffers.STEP_BYTES);
-            upload.parsed(UploadParser.streamed(request, upload.format(), upload.query().typeRule(), body));
+            upload.parsed(UploadParser.streamed(
+                    request, upload.format(), upload.query().typeRule(), body));
             check(upload);
             return prepareAndStore(upload);
         } catch (UploadBuffers.BusyException busy) {
             metrics.uploadThrottled();
-            return JsonResponses.error(request, 503, String.valueOf(busy.getMessage())).header("Retry-After", "1");
+            return JsonResponses.error(request, 503, String.valueOf(busy.getMessage()))
+                    .header("Retry-After", "1");
         }
     }
 
@@ -273,14 +285,20 @@ final class NeedleWrites implements EventLoopHandler {
     /** Stores a prepared upload locally and on the other replicas, and waits for all of them. */
     private Response store(NeedleUpload upload) {
         if (upload.volume().isEmpty()) return replicas.forward(upload);
-        Optional<List<String>> peers = upload.hasReplicas() ? Optional.of(replicas.peers(upload.volume().get())) : Optional.empty();
+        Optional<List<String>> peers = upload.hasReplicas()
+                ? Optional.of(replicas.peers(upload.volume().get()))
+                : Optional.empty();
         // With replicas, all servers fsync in parallel after the write has been sent.
         boolean syncNow = upload.query().fsync() && peers.isEmpty();
-        AppendResult result = appender.append(upload.volume().get(), upload.id(), upload.record(),
+        AppendResult result = appender.append(
+                upload.volume().get(),
+                upload.id(),
+                upload.record(),
                 syncNow ? Durability.POWER_LOSS : Durability.PROCESS_DEATH);
         try {
             if (peers.isPresent()) {
-                replicas.sendAndWait(upload.volume().get(), upload.id(), replicas.replicaWrite(upload), result, peers.get());
+                replicas.sendAndWait(
+                        upload.volume().get(), upload.id(), replicas.replicaWrite(upload), result, peers.get());
             }
         } catch (IOException failed) {
             throw appender.writeFailure(String.valueOf(failed.getMessage()));

@@ -69,7 +69,8 @@ final class OpenRecords {
         return open(needle, id, new DiskThreadPool(store.diskExecutor(volume)), onClose);
     }
 
-    private Optional<UncompressedContent> open(ErasureCodedVolume volume, FileId id, Runnable onClose) throws IOException {
+    private Optional<UncompressedContent> open(ErasureCodedVolume volume, FileId id, Runnable onClose)
+            throws IOException {
         DiskThreadPool sameThread = new DiskThreadPool(Runnable::run);
         try {
             Optional<FoundNeedle> found = volume.find(id.key());
@@ -86,17 +87,19 @@ final class OpenRecords {
      *
      * @param needle closed along with the content, or immediately if no content is returned
      */
-    private Optional<UncompressedContent> open(FoundNeedle needle, FileId id, DiskThreadPool disk, Runnable onClose) throws IOException {
+    private Optional<UncompressedContent> open(FoundNeedle needle, FileId id, DiskThreadPool disk, Runnable onClose)
+            throws IOException {
         if (needle.isEmpty()) {
             needle.close();
             return Optional.empty();
         }
-        NeedleContent file = RecordReads.open(needle, NeedleReads.WHOLE_RECORD_BYTES, disk, buffers, () -> { });
+        NeedleContent file = RecordReads.open(needle, NeedleReads.WHOLE_RECORD_BYTES, disk, buffers, () -> {});
         boolean isOpen = false;
         try {
             if (!isServable(file.metadata(), id)) return Optional.empty();
             if (file.bytes() <= MAX_EAGER_VERIFY_BYTES) file.verify();
-            UncompressedContent content = file.isGzip() ? new GzippedContent(file, onClose) : new PlainContent(file, onClose);
+            UncompressedContent content =
+                    file.isGzip() ? new GzippedContent(file, onClose) : new PlainContent(file, onClose);
             isOpen = true;
             return Optional.of(content);
         } finally {
@@ -106,8 +109,7 @@ final class OpenRecords {
 
     /** Returns whether the record belongs to this file id and holds its data directly. */
     boolean isServable(NeedleMetadata record, FileId id) {
-        return record.hasCookie(id.cookie()) && !record.isManifest()
-                && !record.isExpired(EpochNanos.now(clock));
+        return record.hasCookie(id.cookie()) && !record.isManifest() && !record.isExpired(EpochNanos.now(clock));
     }
 
     /**
@@ -121,7 +123,11 @@ final class OpenRecords {
             return false;
         }
         try (NeedleContent file = RecordReads.open(
-                needle, NeedleReads.WHOLE_RECORD_BYTES, new DiskThreadPool(store.diskExecutor(volume)), buffers, () -> { })) {
+                needle,
+                NeedleReads.WHOLE_RECORD_BYTES,
+                new DiskThreadPool(store.diskExecutor(volume)),
+                buffers,
+                () -> {})) {
             return isServable(file.metadata(), id);
         }
     }
@@ -132,7 +138,9 @@ final class OpenRecords {
         if (isCorruption(reason)) metrics.corruptRecord();
         LOG.error("failed to read {}: {}", id, reason.getMessage());
         Optional<Volume> volume = store.volume(id.volume());
-        if (isCorruption(reason) && volume.isPresent() && volume.get().placement().replicaCount() > 1) healing.request(id.volume(), id.key());
+        if (isCorruption(reason)
+                && volume.isPresent()
+                && volume.get().placement().replicaCount() > 1) healing.request(id.volume(), id.key());
     }
 
     private static boolean isCorruption(IOException failure) {

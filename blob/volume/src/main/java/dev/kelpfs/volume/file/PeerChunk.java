@@ -33,7 +33,8 @@ record PeerChunk(PeerChunks peers, FileId id, long bytes, ManifestPath path) imp
             byte[] buffer = new byte[BUFFER_BYTES];
             for (long remaining = count; remaining > 0; ) {
                 int bytesRead = in.read(buffer, 0, (int) Math.min(buffer.length, remaining));
-                if (bytesRead < 0) throw new EOFException("chunk " + id + " is truncated: " + remaining + " bytes missing");
+                if (bytesRead < 0)
+                    throw new EOFException("chunk " + id + " is truncated: " + remaining + " bytes missing");
                 sink.write(ByteBuffer.wrap(buffer, 0, bytesRead));
                 remaining -= bytesRead;
             }

@@ -40,7 +40,7 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
 
     /** Wraps data that is owned by the upload and needs no cleanup. */
     private PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, String md5) {
-        this(data, compressed, plainBytes, md5, () -> { });
+        this(data, compressed, plainBytes, md5, () -> {});
     }
 
     /**
@@ -76,7 +76,11 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         if (rotation.appliesTo(file)) {
             return rotation.apply(file)
                     .map(rotated -> new PreparedFile(
-                            List.of(ByteBuffer.wrap(rotated.bytes())), false, plain.plainBytes, plain.md5, rotated.onClose()))
+                            List.of(ByteBuffer.wrap(rotated.bytes())),
+                            false,
+                            plain.plainBytes,
+                            plain.md5,
+                            rotated.onClose()))
                     .orElse(plain);
         }
         return replicate || !isCompressible(upload) ? plain : compressed(plain);
@@ -84,9 +88,11 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
 
     /** Returns the file gzipped if that makes it smaller, otherwise unchanged. */
     private static PreparedFile compressed(PreparedFile plain) {
-        Optional<List<ByteBuffer>> gzipped =
-                plain.plainBytes <= SmallGzip.MAX_BYTES ? SmallGzip.compress(plain.data).map(List::of) : Gzip.compress(plain.data);
-        return gzipped.map(data -> new PreparedFile(data, true, plain.plainBytes, plain.md5)).orElse(plain);
+        Optional<List<ByteBuffer>> gzipped = plain.plainBytes <= SmallGzip.MAX_BYTES
+                ? SmallGzip.compress(plain.data).map(List::of)
+                : Gzip.compress(plain.data);
+        return gzipped.map(data -> new PreparedFile(data, true, plain.plainBytes, plain.md5))
+                .orElse(plain);
     }
 
     @Override
@@ -109,7 +115,8 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
     private static boolean isCompressible(NeedleUpload upload) {
         if (upload.isEncodedForClients() || upload.file().bytes() < MIN_COMPRESS_BYTES) return false;
         String declaredType = upload.file().head().mime();
-        String type = declaredType.isEmpty() ? ContentSniffer.sniff(upload.file().start(ContentSniffer.BYTES)) : declaredType;
+        String type =
+                declaredType.isEmpty() ? ContentSniffer.sniff(upload.file().start(ContentSniffer.BYTES)) : declaredType;
         return Gzip.isCompressibleType(type);
     }
 
@@ -138,13 +145,19 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
                 digest.update(copy, 0, bytesRead);
                 plainBytes += bytesRead;
                 if (plainBytes > Gzip.MAX_PLAIN_BYTES) {
-                    throw new HttpException(400, "gzip data inflates to more than " + Gzip.MAX_PLAIN_BYTES + " bytes, which is too large for one file; split it");
+                    throw new HttpException(
+                            400,
+                            "gzip data inflates to more than " + Gzip.MAX_PLAIN_BYTES
+                                    + " bytes, which is too large for one file; split it");
                 }
                 // Let other virtual threads run.
                 Thread.yield();
             }
         } catch (IOException notGzip) {
-            throw new HttpException(400, "Content-Encoding is gzip but the body is not valid gzip (" + notGzip.getMessage() + "); nothing was stored; remove the header or compress the body");
+            throw new HttpException(
+                    400,
+                    "Content-Encoding is gzip but the body is not valid gzip (" + notGzip.getMessage()
+                            + "); nothing was stored; remove the header or compress the body");
         }
         return new PreparedFile(upload.data(), true, plainBytes, verifyMd5(upload, digest.digest()));
     }
@@ -158,7 +171,9 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         String found = Base64.getEncoder().encodeToString(md5);
         if (!found.equals(upload.head().expectedMd5())) {
             throw new HttpException(
-                    400, "Content-MD5 mismatch: expected " + upload.head().expectedMd5() + ", computed " + found + "; retry the upload");
+                    400,
+                    "Content-MD5 mismatch: expected " + upload.head().expectedMd5() + ", computed " + found
+                            + "; retry the upload");
         }
         return found;
     }

@@ -30,8 +30,19 @@ final class ProxiedRead {
     private static final int MIN_ERROR_STATUS = 400;
 
     /** Hop-by-hop headers and headers that each server sets itself, in lower case. */
-    private static final Set<String> UNFORWARDED_HEADERS = Set.of("connection", "keep-alive", "proxy-connection", "te", "trailer",
-            "upgrade", "transfer-encoding", "content-length", "host", "expect", "date", "server");
+    private static final Set<String> UNFORWARDED_HEADERS = Set.of(
+            "connection",
+            "keep-alive",
+            "proxy-connection",
+            "te",
+            "trailer",
+            "upgrade",
+            "transfer-encoding",
+            "content-length",
+            "host",
+            "expect",
+            "date",
+            "server");
 
     private final PeerClient peers;
 
@@ -55,7 +66,8 @@ final class ProxiedRead {
      */
     Optional<Response> fetchIfSuccessful(Request request, String server) throws IOException, InterruptedException {
         PeerResponse peerResponse = open(request, server);
-        if (peerResponse.status() < MIN_ERROR_STATUS) return Optional.of(peerResponse.relay(request, ProxiedRead::isForwarded));
+        if (peerResponse.status() < MIN_ERROR_STATUS)
+            return Optional.of(peerResponse.relay(request, ProxiedRead::isForwarded));
         peerResponse.close();
         return Optional.empty();
     }
@@ -84,7 +96,8 @@ final class ProxiedRead {
             String location = peerResponse.headers().get(HttpHeaderNames.LOCATION);
             boolean redirect = peerResponse.status() > 300 && peerResponse.status() < 400 && location != null;
             boolean hasVolume = !ForwardedRequest.isVolumeAbsent(peerResponse.headers());
-            if (hasVolume && (!redirect || hops == MAX_REDIRECTS || !location.startsWith(peers.scheme()))) return peerResponse;
+            if (hasVolume && (!redirect || hops == MAX_REDIRECTS || !location.startsWith(peers.scheme())))
+                return peerResponse;
             peerResponse.close();
             if (!hasVolume) throw new IOException(server + " does not have the volume");
             PeerRequest next = PeerRequest.get(location);
@@ -93,6 +106,7 @@ final class ProxiedRead {
     }
 
     private static boolean isForwarded(CharSequence name) {
-        return Response.isHeaderName(name) && !UNFORWARDED_HEADERS.contains(name.toString().toLowerCase(Locale.ROOT));
+        return Response.isHeaderName(name)
+                && !UNFORWARDED_HEADERS.contains(name.toString().toLowerCase(Locale.ROOT));
     }
 }

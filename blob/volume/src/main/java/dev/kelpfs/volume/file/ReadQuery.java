@@ -22,7 +22,9 @@ record ReadQuery(ResponseOptions response, boolean readDeleted, boolean rawManif
         if (request.rawQuery().isEmpty() || request.rawQuery().equals(ForwardedRequest.PARAMETER)) return PLAIN;
         Query query = request.query();
         return new ReadQuery(
-                ResponseOptions.of(request), query.first("readDeleted").orElse("").equals("true"),
-                query.first("cm").orElse("").equals("false"), ResizeRequest.of(name -> query.first(name).orElse("")));
+                ResponseOptions.of(request),
+                        query.first("readDeleted").orElse("").equals("true"),
+                query.first("cm").orElse("").equals("false"),
+                        ResizeRequest.of(name -> query.first(name).orElse("")));
     }
 }

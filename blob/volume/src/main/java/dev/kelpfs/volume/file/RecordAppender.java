@@ -89,7 +89,8 @@ final class RecordAppender {
         }
         long elapsed = ticker.nanos() - startNanos;
         if (result instanceof AppendResult.Busy) {
-            if (elapsed < MAX_LOOP_NANOS && !append.volume().alwaysSyncs()) append.retryLater(() -> attempt(append, startNanos));
+            if (elapsed < MAX_LOOP_NANOS && !append.volume().alwaysSyncs())
+                append.retryLater(() -> attempt(append, startNanos));
             else append.continueBlocking();
         } else if (result instanceof AppendResult.Unchanged && !append.acceptsUnchanged()) {
             append.continueBlocking();
@@ -124,8 +125,9 @@ final class RecordAppender {
      * which is faster than a handoff to a disk thread.
      */
     AppendResult appendPreferInline(Volume volume, FileId id, NeedleDraft record, Durability durability) {
-        boolean tryInline =
-                durability == Durability.PROCESS_DEATH && !volume.alwaysSyncs() && record.dataBytes() <= Volume.INLINE_RECORD_BYTES;
+        boolean tryInline = durability == Durability.PROCESS_DEATH
+                && !volume.alwaysSyncs()
+                && record.dataBytes() <= Volume.INLINE_RECORD_BYTES;
         long startNanos = ticker.nanos();
         while (tryInline) {
             AppendResult result;
@@ -153,12 +155,16 @@ final class RecordAppender {
     private HttpException rejection(AppendResult result, FileId id) {
         return switch (result) {
             case AppendResult.Busy _ -> new HttpException(503, "too many pending writes for this disk; try again");
-            case AppendResult.WrongCookie _ -> writeFailure("mismatching cookie " + id.cookie() + ": the key belongs to another file; request a new file id from a master");
-            case AppendResult.ReadOnly(var reason) -> writeFailure("volume " + id.volume() + " is read only: " + reason);
+            case AppendResult.WrongCookie _ ->
+                writeFailure("mismatching cookie " + id.cookie()
+                        + ": the key belongs to another file; request a new file id from a master");
+            case AppendResult.ReadOnly(var reason) ->
+                writeFailure("volume " + id.volume() + " is read only: " + reason);
             case AppendResult.VolumeFull(var detail) -> writeFailure("volume " + id.volume() + " is full: " + detail);
             case AppendResult.DiskFull(var detail) -> writeFailure(detail);
             case AppendResult.Unmounted _ -> writeFailure("volume " + id.volume() + " was just unmounted");
-            case AppendResult.Stored _, AppendResult.Unchanged _ -> throw new IllegalArgumentException(result + " is not a rejection");
+            case AppendResult.Stored _, AppendResult.Unchanged _ ->
+                throw new IllegalArgumentException(result + " is not a rejection");
         };
     }
 

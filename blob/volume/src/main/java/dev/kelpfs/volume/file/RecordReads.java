@@ -102,11 +102,13 @@ final class RecordReads {
      * @param wholeBytes records up to this size are read eagerly; larger ones are streamed
      * @param onClose runs once, when the content is closed or on failure
      */
-    static NeedleContent open(FoundNeedle needle, int wholeBytes, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose)
+    static NeedleContent open(
+            FoundNeedle needle, int wholeBytes, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose)
             throws IOException {
         boolean isOpen = false;
         try {
-            NeedleContent content = needle.recordBytes() <= wholeBytes ? readFully(needle, disk, buffers, onClose)
+            NeedleContent content = needle.recordBytes() <= wholeBytes
+                    ? readFully(needle, disk, buffers, onClose)
                     : new NeedleStream(needle, disk.call(needle::readMetadata), disk, buffers, onClose);
             isOpen = true;
             return content;
@@ -118,8 +120,8 @@ final class RecordReads {
         }
     }
 
-    private static BufferedData readFully(FoundNeedle needle, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose)
-            throws IOException {
+    private static BufferedData readFully(
+            FoundNeedle needle, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose) throws IOException {
         int bytes = (int) needle.recordBytes();
         ByteBuf record = buffers.directBuffer(bytes, bytes);
         boolean retained = false;

@@ -20,12 +20,16 @@ final class RedactedErrors {
      */
     RedactedErrors(Collection<Path> directories) {
         // Longest first, because one directory may contain another.
-        String names = directories.stream().map(Path::toString).sorted(Comparator.comparingInt(String::length).reversed())
-                .map(Pattern::quote).collect(Collectors.joining("|"));
+        String names = directories.stream()
+                .map(Path::toString)
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|"));
         paths = Pattern.compile("(?<!" + NAME_CHARACTER + ")(?:" + names + ")(/|(?!" + NAME_CHARACTER + "))");
     }
 
     String of(@Nullable String reason) {
-        return paths.matcher(String.valueOf(reason)).replaceAll(found -> found.group(1).isEmpty() ? "its directory" : "");
+        return paths.matcher(String.valueOf(reason))
+                .replaceAll(found -> found.group(1).isEmpty() ? "its directory" : "");
     }
 }

@@ -54,7 +54,8 @@ final class RemoteReads {
     void read(Exchange exchange, VolumeId volume) {
         Request request = exchange.request();
         if (ForwardedRequest.isForwarded(request)) exchange.respond(ForwardedRequest.volumeAbsentResponse());
-        else if (mode == ReadMode.LOCAL) exchange.respond(notFound(volume, "which serves only local volumes (-readMode=local)"));
+        else if (mode == ReadMode.LOCAL)
+            exchange.respond(notFound(volume, "which serves only local volumes (-readMode=local)"));
         else exchange.offload(offloaded -> respond(offloaded, volume));
     }
 
@@ -93,32 +94,43 @@ final class RemoteReads {
         // Do not return 404, which a client would interpret as a deleted file. Without masters 404 is correct, since no
         // other server can have the volume.
         if (located instanceof LocationResult.Unknown(var reason) && locations != ReplicaLocator.WITHOUT_MASTER) {
-            throw new HttpException(503, "volume " + volume + " is not on this server, and its location lookup failed: " + reason);
+            throw new HttpException(
+                    503, "volume " + volume + " is not on this server, and its location lookup failed: " + reason);
         }
         List<String> servers = otherServers(located);
         if (!servers.isEmpty() && mode == ReadMode.PROXY) {
             Optional<Response> reply = proxyFromAny(request, volume, servers);
             // The volume may have moved since the last lookup, so look it up again.
             if (reply.isEmpty()) reply = proxyFromAny(request, volume, otherServers(locations.locate(volume)));
-            return reply.orElseGet(() -> Response.error(500, "volume " + volume + " is not on this server, and none of its replicas responded: " + String.join(", ", servers)));
+            return reply.orElseGet(() -> Response.error(
+                    500,
+                    "volume " + volume + " is not on this server, and none of its replicas responded: "
+                            + String.join(", ", servers)));
         }
         metrics.remoteRead(mode == ReadMode.PROXY ? "readProxyRequest" : "readRedirectRequest");
         if (!servers.isEmpty()) return redirect(request, servers.getFirst());
         metrics.remoteRead("emptyReadProxyLocaction");
-        return notFound(volume, locations == ReplicaLocator.WITHOUT_MASTER
-                ? "which has no master to query" : "and the master has no location for it");
+        return notFound(
+                volume,
+                locations == ReplicaLocator.WITHOUT_MASTER
+                        ? "which has no master to query"
+                        : "and the master has no location for it");
     }
 
     /** Returns the other servers that host the volume, in random order. */
     private List<String> otherServers(LocationResult located) {
         if (!(located instanceof LocationResult.Found(var all))) return List.of();
         String selfUrl = self.get();
-        List<String> servers = new ArrayList<>(all.stream().map(ReplicaLocation::url).filter(url -> !url.equals(selfUrl)).toList());
+        List<String> servers = new ArrayList<>(all.stream()
+                .map(ReplicaLocation::url)
+                .filter(url -> !url.equals(selfUrl))
+                .toList());
         Collections.shuffle(servers, random);
         return servers;
     }
 
-    private Optional<Response> proxyFromAny(Request request, VolumeId volume, List<String> servers) throws InterruptedException {
+    private Optional<Response> proxyFromAny(Request request, VolumeId volume, List<String> servers)
+            throws InterruptedException {
         metrics.remoteRead("readProxyRequest");
         for (String server : servers) {
             try {
@@ -148,6 +160,9 @@ final class RemoteReads {
 
     private Response notFound(VolumeId volume, String reason) {
         metrics.fileNotFound();
-        return Response.error(404, "volume " + volume + " is not on this server, " + reason + "; look up its location on a master: /dir/lookup?volumeId=" + volume);
+        return Response.error(
+                404,
+                "volume " + volume + " is not on this server, " + reason
+                        + "; look up its location on a master: /dir/lookup?volumeId=" + volume);
     }
 }

@@ -68,7 +68,9 @@ final class ReplicaReceiver implements MessageHandler {
 
     /** Denies a write from a sender that is not on the white list. */
     void deny(Sender sender) {
-        respond(sender, ticker.nanos(),
+        respond(
+                sender,
+                ticker.nanos(),
                 new ReplicaResponse(UNAUTHORIZED, "this address is not on the volume server's white list"));
     }
 
@@ -78,12 +80,15 @@ final class ReplicaReceiver implements MessageHandler {
             FileUrl url = FileUrl.ofUpload(write.rawPath());
             FileId id = url.id();
             tokens.require(write.token(), url);
-            Volume volume = store.volume(id.volume()).orElseThrow(() -> new HttpException(INTERNAL_SERVER_ERROR,
-                    "volume " + id.volume() + " is not on this server; cannot store the replica"));
+            Volume volume = store.volume(id.volume())
+                    .orElseThrow(() -> new HttpException(
+                            INTERNAL_SERVER_ERROR,
+                            "volume " + id.volume() + " is not on this server; cannot store the replica"));
             NeedleDraft record = recordOf(id, write);
             if (record.dataBytes() > fileLimitBytes) throw UploadBuffers.overLimit(fileLimitBytes);
             if (record.checksum() != write.checksum()) {
-                throw new HttpException(BAD_REQUEST, "data corrupted in transit (checksum mismatch); nothing was stored");
+                throw new HttpException(
+                        BAD_REQUEST, "data corrupted in transit (checksum mismatch); nothing was stored");
             }
             return new Write(id, volume, record, message, sender, now);
         } catch (IllegalArgumentException malformed) {
@@ -114,6 +119,7 @@ final class ReplicaReceiver implements MessageHandler {
          * The record. Its data is backed by {@link #message} during the first attempt and by {@link #copy} afterwards.
          */
         private NeedleDraft record;
+
         private final ByteBuf message;
         private @Nullable ByteBuf copy;
 
@@ -203,7 +209,8 @@ final class ReplicaReceiver implements MessageHandler {
                 return;
             }
             LOG.error("failed to store replica of {}", id, reason);
-            finish(new ReplicaResponse(INTERNAL_SERVER_ERROR, "unexpected error while storing the file; see that server's log"));
+            finish(new ReplicaResponse(
+                    INTERNAL_SERVER_ERROR, "unexpected error while storing the file; see that server's log"));
         }
 
         private void finish(ReplicaResponse response) {

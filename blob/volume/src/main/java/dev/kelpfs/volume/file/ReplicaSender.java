@@ -95,7 +95,8 @@ final class ReplicaSender {
      * @throws HttpException 500 if any peer failed to store the write
      * @throws IOException if the sync failed
      */
-    void sendAndWait(Volume volume, FileId id, ReplicaWrite write, AppendResult stored, List<String> peers) throws IOException {
+    void sendAndWait(Volume volume, FileId id, ReplicaWrite write, AppendResult stored, List<String> peers)
+            throws IOException {
         ReplicaWrite sent = stored instanceof AppendResult.Unchanged ? storedWrite(volume, id, write) : write;
         long start = ticker.nanos();
         CompletableFuture<ReplicationResult> outcome = new CompletableFuture<>();
@@ -117,8 +118,12 @@ final class ReplicaSender {
      * @throws HttpException 500 if no server responded
      */
     Response forward(NeedleUpload upload) {
-        ForwardedChanges.Result result = replicas.forwarded().write(
-                upload.id().volume(), replicaWrite(upload), upload.request().rawQuery(), upload.file().head().expectedMd5());
+        ForwardedChanges.Result result = replicas.forwarded()
+                .write(
+                        upload.id().volume(),
+                        replicaWrite(upload),
+                        upload.request().rawQuery(),
+                        upload.file().head().expectedMd5());
         return switch (result) {
             case ForwardedChanges.Result.Responded(var response) -> ProxiedRead.relay(response);
             case ForwardedChanges.Result.NotFound(var reason) -> throw new HttpException(500, reason);
@@ -153,9 +158,18 @@ final class ReplicaSender {
             byte[] json = new byte[metadata.remaining()];
             metadata.get(json);
             return new ReplicaWrite(
-                    fresh.rawPath(), fresh.data(), fresh.checksum(), record.isCompressed(), record.isManifest(), record.name(),
-                    record.mime(), UserMetadata.decode(json), record.lastModifiedEpochSeconds(),
-                    record.ttl(), fresh.fsync(), fresh.token());
+                    fresh.rawPath(),
+                    fresh.data(),
+                    fresh.checksum(),
+                    record.isCompressed(),
+                    record.isManifest(),
+                    record.name(),
+                    record.mime(),
+                    UserMetadata.decode(json),
+                    record.lastModifiedEpochSeconds(),
+                    record.ttl(),
+                    fresh.fsync(),
+                    fresh.token());
         }
     }
 }

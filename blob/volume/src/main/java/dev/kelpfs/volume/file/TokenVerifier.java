@@ -14,9 +14,12 @@ import java.time.Duration;
  */
 record TokenVerifier(TokenKey key) {
     private static final Duration TOKEN_TTL = Duration.ofSeconds(60);
-    private static final String TOKEN_HINT = "a master returns a token in the Authorization header of /dir/assign and, for existing files," + " /dir/lookup?fileId=... (add &read=yes for reads); send that header with this request";
+    private static final String TOKEN_HINT =
+            "a master returns a token in the Authorization header of /dir/assign and, for existing files,"
+                    + " /dir/lookup?fileId=... (add &read=yes for reads); send that header with this request";
     private static final String MISSING = "missing jwt, which this server requires; " + TOKEN_HINT;
-    private static final String INVALID = "wrong jwt: expired, issued for another file, or signed with a different key; " + TOKEN_HINT;
+    private static final String INVALID =
+            "wrong jwt: expired, issued for another file, or signed with a different key; " + TOKEN_HINT;
 
     /**
      * Verifies the token of an HTTP request.

@@ -31,7 +31,10 @@ final class UploadChecks {
     static void requireNoConditions(Request request) {
         for (AsciiString condition : CONDITIONS) {
             if (request.headers().contains(condition)) {
-                throw new HttpException(NOT_IMPLEMENTED, "volume servers support " + condition + " only on reads; nothing was changed; use a filer for conditional writes");
+                throw new HttpException(
+                        NOT_IMPLEMENTED,
+                        "volume servers support " + condition
+                                + " only on reads; nothing was changed; use a filer for conditional writes");
             }
         }
     }
@@ -44,13 +47,28 @@ final class UploadChecks {
     static void check(Request request, Optional<Volume> volume) {
         requireNoConditions(request);
         if (request.headers().contains(HttpHeaderNames.CONTENT_RANGE)) {
-            throw new HttpException(400, "Content-Range: volume servers store whole files only; nothing was stored;" + " use a filer for partial writes (?offset=)");
+            throw new HttpException(
+                    400,
+                    "Content-Range: volume servers store whole files only; nothing was stored;"
+                            + " use a filer for partial writes (?offset=)");
         }
         if (volume.isEmpty() || request.rawQuery().isEmpty()) return;
-        request.parameter("collection").filter(name -> !name.isEmpty() && !name.equals(volume.get().collection().text()))
-                .ifPresent(name -> reject(volume.get(), "collection", name, volume.get().collection().text()));
-        request.parameter("replication").filter(name -> !name.isEmpty() && !isPlacement(name, volume.get().placement()))
-                .ifPresent(name -> reject(volume.get(), "replication", name, volume.get().placement().toString()));
+        request.parameter("collection")
+                .filter(name -> !name.isEmpty()
+                        && !name.equals(volume.get().collection().text()))
+                .ifPresent(name -> reject(
+                        volume.get(),
+                        "collection",
+                        name,
+                        volume.get().collection().text()));
+        request.parameter("replication")
+                .filter(name ->
+                        !name.isEmpty() && !isPlacement(name, volume.get().placement()))
+                .ifPresent(name -> reject(
+                        volume.get(),
+                        "replication",
+                        name,
+                        volume.get().placement().toString()));
     }
 
     /**
@@ -60,11 +78,17 @@ final class UploadChecks {
      */
     static void requireTtlWithinVolumeTtl(Request request, UploadQuery query, Volume volume) {
         Ttl limit = volume.ttl();
-        boolean neverExpires = query.ttl().isNone() && !request.parameter("ttl").orElse("").isEmpty();
+        boolean neverExpires =
+                query.ttl().isNone() && !request.parameter("ttl").orElse("").isEmpty();
         if (limit.isNone() || (!neverExpires && query.ttl().duration().compareTo(limit.duration()) <= 0)) return;
-        String hint = neverExpires ? "unlimited; nothing was stored; request a file id without a TTL from a master"
-                : query.ttl() + "; nothing was stored; request a matching file id from a master: /dir/assign?ttl=" + query.ttl();
-        throw new HttpException(400, "volume " + volume.id() + " and all its files expire after " + limit + ", but the requested TTL is " + hint);
+        String hint = neverExpires
+                ? "unlimited; nothing was stored; request a file id without a TTL from a master"
+                : query.ttl() + "; nothing was stored; request a matching file id from a master: /dir/assign?ttl="
+                        + query.ttl();
+        throw new HttpException(
+                400,
+                "volume " + volume.id() + " and all its files expire after " + limit + ", but the requested TTL is "
+                        + hint);
     }
 
     private static boolean isPlacement(String text, ReplicaPlacement placement) {
@@ -76,7 +100,11 @@ final class UploadChecks {
     }
 
     private static void reject(Volume volume, String parameter, String requested, String actual) {
-        throw new HttpException(400, "volume " + volume.id() + " has " + parameter + " \"" + actual + "\", not \"" + requested + "\"; nothing was stored; request a matching file id from a master: /dir/assign?" + parameter + "=" + requested);
+        throw new HttpException(
+                400,
+                "volume " + volume.id() + " has " + parameter + " \"" + actual + "\", not \"" + requested
+                        + "\"; nothing was stored; request a matching file id from a master: /dir/assign?" + parameter
+                        + "=" + requested);
     }
 
     /**
@@ -86,11 +114,19 @@ final class UploadChecks {
      */
     static void checkEmpty(NeedleUpload upload) {
         if (upload.hasMetadata()) {
-            throw new HttpException(400, "an empty file cannot have Seaweed-, Content-Encoding or Content-Language headers;" + " nothing was stored; remove them or send at least one byte");
+            throw new HttpException(
+                    400,
+                    "an empty file cannot have Seaweed-, Content-Encoding or Content-Language headers;"
+                            + " nothing was stored; remove them or send at least one byte");
         }
-        boolean expires = upload.query().ttl().isNone() || upload.volume().filter(volume -> volume.ttl().isNone()).isEmpty();
+        boolean expires = upload.query().ttl().isNone()
+                || upload.volume().filter(volume -> volume.ttl().isNone()).isEmpty();
         if (!expires) {
-            throw new HttpException(400, "an empty file can only expire with its volume; nothing was stored;" + " request a file id with this TTL from a master: /dir/assign?ttl=" + upload.query().ttl());
+            throw new HttpException(
+                    400,
+                    "an empty file can only expire with its volume; nothing was stored;"
+                            + " request a file id with this TTL from a master: /dir/assign?ttl="
+                            + upload.query().ttl());
         }
     }
 }

@@ -18,9 +18,11 @@ import java.util.List;
  * @param fsync whether the response waits until the data is on disk
  * @param replicate whether this is a replica write from another server, which is neither forwarded nor modified
  */
-record UploadQuery(long modifiedEpochSeconds, boolean hasTime, Ttl ttl, boolean manifest, boolean fsync, boolean replicate) {
+record UploadQuery(
+        long modifiedEpochSeconds, boolean hasTime, Ttl ttl, boolean manifest, boolean fsync, boolean replicate) {
     /** All supported upload parameters. */
-    static final KnownParameters PARAMETERS = KnownParameters.of(List.of("cm", "collection", "fsync", "replication", "ts", "ttl", "type"));
+    static final KnownParameters PARAMETERS =
+            KnownParameters.of(List.of("cm", "collection", "fsync", "replication", "ts", "ttl", "type"));
 
     private static final long LOW_40_BITS = (1L << 40) - 1;
 
@@ -45,8 +47,12 @@ record UploadQuery(long modifiedEpochSeconds, boolean hasTime, Ttl ttl, boolean 
         boolean replicate = parameters.first("type").equals("replicate");
         long modified = modified(parameters.first("ts"), replicate);
         return new UploadQuery(
-                modified > 0 ? modified : now.getEpochSecond(), modified > 0, ttl(parameters.first("ttl"), replicate),
-                flag("cm", parameters.first("cm"), replicate), flag("fsync", parameters.first("fsync"), replicate), replicate);
+                modified > 0 ? modified : now.getEpochSecond(),
+                modified > 0,
+                ttl(parameters.first("ttl"), replicate),
+                flag("cm", parameters.first("cm"), replicate),
+                flag("fsync", parameters.first("fsync"), replicate),
+                replicate);
     }
 
     /** Returns the rule that selects the media type to store with the file. */
@@ -65,7 +71,10 @@ record UploadQuery(long modifiedEpochSeconds, boolean hasTime, Ttl ttl, boolean 
         } catch (NumberFormatException notANumber) {
             if (replicate) return 0;
         }
-        throw new HttpException(400, "ts must be a modification time in seconds since the epoch (at least 1), got \"" + text + "\"; nothing was stored");
+        throw new HttpException(
+                400,
+                "ts must be a modification time in seconds since the epoch (at least 1), got \"" + text
+                        + "\"; nothing was stored");
     }
 
     private static boolean flag(String name, String text, boolean replicate) {

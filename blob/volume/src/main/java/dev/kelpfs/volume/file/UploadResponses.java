@@ -26,7 +26,8 @@ final class UploadResponses {
     static Response of(NeedleUpload upload, AppendResult result) {
         return switch (result) {
             case AppendResult.Stored stored -> stored(upload, stored.checksum());
-            case AppendResult.Unchanged unchanged -> tagged(Response.of(204), NeedleChecksum.etag(unchanged.checksum()), upload);
+            case AppendResult.Unchanged unchanged ->
+                tagged(Response.of(204), NeedleChecksum.etag(unchanged.checksum()), upload);
             default -> throw new IllegalArgumentException(result + " is a rejection");
         };
     }
@@ -44,6 +45,7 @@ final class UploadResponses {
     }
 
     private static Response tagged(Response response, String etag, NeedleUpload upload) {
-        return response.header(ETAG, "\"" + etag + "\"").header(CONTENT_MD5, upload.prepared().md5());
+        return response.header(ETAG, "\"" + etag + "\"")
+                .header(CONTENT_MD5, upload.prepared().md5());
     }
 }

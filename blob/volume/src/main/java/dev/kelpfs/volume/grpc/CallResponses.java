@@ -58,14 +58,18 @@ public final class CallResponses {
         } catch (StatusException rejected) {
             return Optional.of(rejected);
         } catch (ClientGoneException gone) {
-            return Optional.of(Status.CANCELLED.withDescription(gone.getMessage()).asException());
+            return Optional.of(
+                    Status.CANCELLED.withDescription(gone.getMessage()).asException());
         } catch (IOException disk) {
             LOG.error("gRPC call failed with an I/O error: {}", disk.getMessage());
             // If a call to another server caused the failure, its code is passed on.
-            return Optional.of(ErrorCode.of(disk).asException(Status.UNKNOWN.withDescription(String.valueOf(disk.getMessage()))));
+            return Optional.of(
+                    ErrorCode.of(disk).asException(Status.UNKNOWN.withDescription(String.valueOf(disk.getMessage()))));
         } catch (Exception bug) {
             LOG.error("gRPC call failed", bug);
-            return Optional.of(Status.INTERNAL.withDescription("internal error; see the server log for details").asException());
+            return Optional.of(Status.INTERNAL
+                    .withDescription("internal error; see the server log for details")
+                    .asException());
         }
     }
 }

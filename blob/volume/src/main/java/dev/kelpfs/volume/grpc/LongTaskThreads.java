@@ -81,7 +81,9 @@ public final class LongTaskThreads {
 
     private void acquire() throws StatusException {
         if (threads.tryAcquire()) return;
-        throw Status.RESOURCE_EXHAUSTED.withDescription(maxConcurrent + " " + taskName + " running; try again later").asException();
+        throw Status.RESOURCE_EXHAUSTED
+                .withDescription(maxConcurrent + " " + taskName + " running; try again later")
+                .asException();
     }
 
     private void launch(String threadName, Runnable task) {

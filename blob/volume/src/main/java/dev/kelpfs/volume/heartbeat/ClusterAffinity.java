@@ -50,12 +50,15 @@ record ClusterAffinity(String cluster, long lastResponseNanos) {
      * @param file path of the cluster id file, used in the message
      */
     Verdict decide(ServerAddress leader, String other, boolean configured, String file, long nowNanos) {
-        String mismatch = "master " + leader.http() + " leads cluster " + other + ", but this server belongs to cluster " + cluster;
+        String mismatch = "master " + leader.http() + " leads cluster " + other
+                + ", but this server belongs to cluster " + cluster;
         if (!configured) {
-            return new Verdict.Reject(mismatch + " and is not configured with that master; to move it to cluster " + other + ", stop it, remove " + file + " and restart it with that master's address");
+            return new Verdict.Reject(mismatch + " and is not configured with that master; to move it to cluster "
+                    + other + ", stop it, remove " + file + " and restart it with that master's address");
         }
         if (nowNanos - lastResponseNanos < TIMEOUT.toNanos()) {
-            return new Verdict.Reject(mismatch + "; it will switch once its own masters have been unresponsive for " + TIMEOUT.toSeconds() + " s; to move it now, stop it, remove " + file + " and restart it");
+            return new Verdict.Reject(mismatch + "; it will switch once its own masters have been unresponsive for "
+                    + TIMEOUT.toSeconds() + " s; to move it now, stop it, remove " + file + " and restart it");
         }
         return new Verdict.Follow();
     }

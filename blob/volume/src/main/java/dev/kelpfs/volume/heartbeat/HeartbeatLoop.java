@@ -38,6 +38,7 @@ public final class HeartbeatLoop implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition wakeup = lock.newCondition();
+
     @GuardedBy("lock")
     private boolean stopping;
     /** The open stream, which may not have been accepted yet. */
@@ -51,8 +52,14 @@ public final class HeartbeatLoop implements AutoCloseable {
     private Optional<ServerAddress> master = Optional.empty();
 
     private HeartbeatLoop(
-            List<ServerAddress> masters, KnownMasters known, NodeIdentity node, Supplier<NodeSnapshot> snapshots, RpcChannels channels,
-            Ticker ticker, HeartbeatEvents events, Consumer<String> fatal) {
+            List<ServerAddress> masters,
+            KnownMasters known,
+            NodeIdentity node,
+            Supplier<NodeSnapshot> snapshots,
+            RpcChannels channels,
+            Ticker ticker,
+            HeartbeatEvents events,
+            Consumer<String> fatal) {
         this.watcher = new LeaderWatcher(masters, known, channels, ticker, new Leaders());
         this.initialPolicy = ReconnectPolicy.initial(watcher.masters());
         this.node = node;
@@ -72,8 +79,14 @@ public final class HeartbeatLoop implements AutoCloseable {
      * @param fatal called when the masters report that another server is serving the same directories
      */
     public static HeartbeatLoop start(
-            List<ServerAddress> masters, KnownMasters known, NodeIdentity node, Supplier<NodeSnapshot> snapshots, RpcChannels channels,
-            Ticker ticker, HeartbeatEvents events, Consumer<String> fatal) {
+            List<ServerAddress> masters,
+            KnownMasters known,
+            NodeIdentity node,
+            Supplier<NodeSnapshot> snapshots,
+            RpcChannels channels,
+            Ticker ticker,
+            HeartbeatEvents events,
+            Consumer<String> fatal) {
         HeartbeatLoop loop = new HeartbeatLoop(masters, known, node, snapshots, channels, ticker, events, fatal);
         Thread.ofVirtual().name("kelp-heartbeat").start(loop::run);
         loop.watcher.start();
@@ -177,7 +190,8 @@ public final class HeartbeatLoop implements AutoCloseable {
             int consecutiveTimeouts = 0;
             // During an election all masters reject heartbeats. They announce the new leader once elected, so there is
             // no need to retry more often.
-            while (pause(unreachable && watcher.isWatchingOwnCluster() ? ReconnectPolicy.MAX_BACKOFF : selector.backoff())) {
+            while (pause(
+                    unreachable && watcher.isWatchingOwnCluster() ? ReconnectPolicy.MAX_BACKOFF : selector.backoff())) {
                 unreachable = false;
                 Optional<ServerAddress> newer = takeNewLeader();
                 selector = selector.withSeeds(watcher.masters());
@@ -187,7 +201,12 @@ public final class HeartbeatLoop implements AutoCloseable {
                 if (!rejection.isEmpty()) {
                     boolean backingOff = !selector.backoff().isZero();
                     selector = selector.failed();
-                    if (backingOff && !reported) LOG.warn("not sending heartbeats to master {}: {}; trying {} next", address, rejection, selector.address());
+                    if (backingOff && !reported)
+                        LOG.warn(
+                                "not sending heartbeats to master {}: {}; trying {} next",
+                                address,
+                                rejection,
+                                selector.address());
                     reported |= backingOff;
                     unreachable = true;
                     continue;
@@ -199,7 +218,8 @@ public final class HeartbeatLoop implements AutoCloseable {
                     events.accepted(address);
                 });
                 closed();
-                unreachable = !stream.wasAccepted() && (ended instanceof Ended.Lost || ended instanceof Ended.NoResponse);
+                unreachable =
+                        !stream.wasAccepted() && (ended instanceof Ended.Lost || ended instanceof Ended.NoResponse);
                 if (stream.wasAccepted()) {
                     consecutiveTimeouts = 0;
                     selector = selector.accepted();
@@ -213,7 +233,8 @@ public final class HeartbeatLoop implements AutoCloseable {
                     }
                     case Ended.Redirected(var leader) -> {
                         // During an election, masters may report the previous leader many times per second.
-                        if (!reportedLeader.equals(Optional.of(leader))) LOG.info("master {} reports {} as the leader", address, leader);
+                        if (!reportedLeader.equals(Optional.of(leader)))
+                            LOG.info("master {} reports {} as the leader", address, leader);
                         reportedLeader = Optional.of(leader);
                         selector = selector.redirectedTo(leader);
                     }
@@ -221,20 +242,26 @@ public final class HeartbeatLoop implements AutoCloseable {
                         selector = selector.duplicate();
                         LOG.error("master {} reports that another server is serving directories {}", address, uuids);
                         if (selector.mustStop()) {
-                            fatal.accept("another volume server is serving the same data directories (" + uuids + "); stop it, or configure different directories for this server");
+                            fatal.accept("another volume server is serving the same data directories (" + uuids
+                                    + "); stop it, or configure different directories for this server");
                             return;
                         }
                     }
                     case Ended.NoResponse(var time) -> {
                         consecutiveTimeouts++;
                         selector = selector.failed();
-                        if (!reported) LOG.warn("master {} unavailable: no response within {} s; trying {} next", address, time.toSeconds(),
-                                selector.address());
+                        if (!reported)
+                            LOG.warn(
+                                    "master {} unavailable: no response within {} s; trying {} next",
+                                    address,
+                                    time.toSeconds(),
+                                    selector.address());
                         reported = true;
                     }
                     case Ended.Lost(var reason) -> {
                         selector = stream.wasAccepted() ? selector.disconnected() : selector.failed();
-                        if (!reported) LOG.warn("master {} unavailable: {}; trying {} next", address, reason, selector.address());
+                        if (!reported)
+                            LOG.warn("master {} unavailable: {}; trying {} next", address, reason, selector.address());
                         reported = true;
                     }
                 }
@@ -292,7 +319,8 @@ public final class HeartbeatLoop implements AutoCloseable {
         lock.lock();
         try {
             long remainingNanos = time.toNanos();
-            while (!stopping && newLeader.isEmpty() && remainingNanos > 0) remainingNanos = wakeup.awaitNanos(remainingNanos);
+            while (!stopping && newLeader.isEmpty() && remainingNanos > 0)
+                remainingNanos = wakeup.awaitNanos(remainingNanos);
             return !stopping;
         } catch (InterruptedException interrupted) {
             return false;

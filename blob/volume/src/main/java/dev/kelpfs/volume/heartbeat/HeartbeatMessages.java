@@ -22,28 +22,37 @@ public final class HeartbeatMessages {
     private HeartbeatMessages() {}
 
     public static NodeSnapshot of(NodeIdentity node, StoreReport store) {
-        Heartbeat.Builder head = node.full().setMaxFileKey(store.maxKey()).setHasNoEcShards(store.shards().isEmpty());
+        Heartbeat.Builder head = node.full()
+                .setMaxFileKey(store.maxKey())
+                .setHasNoEcShards(store.shards().isEmpty());
         Map<String, DiskTypeTotals> types = new LinkedHashMap<>();
         for (DirectoryReport directory : store.directories()) {
             types.merge(directory.diskType().tag(), DiskTypeTotals.of(directory), DiskTypeTotals::plus);
             add(head, directory);
         }
-        types.forEach((type, sum) -> head
-                .addMaxVolumeCounts(OfDiskType.newBuilder().setDiskType(type).setNumber(sum.maxVolumes))
+        types.forEach((type, sum) -> head.addMaxVolumeCounts(
+                        OfDiskType.newBuilder().setDiskType(type).setNumber(sum.maxVolumes))
                 .addDiskTotalBytes(OfDiskType.newBuilder().setDiskType(type).setNumber(sum.totalBytes))
                 .addDiskFreeBytes(OfDiskType.newBuilder().setDiskType(type).setNumber(sum.freeBytes)));
-        return new NodeSnapshot(head.build(), volumes(store), notReported(store),
+        return new NodeSnapshot(
+                head.build(),
+                volumes(store),
+                notReported(store),
                 store.shards().stream().map(HeartbeatMessages::message).toList());
     }
 
     /** Totals across all directories with the same disk type. */
     private record DiskTypeTotals(long maxVolumes, long totalBytes, long freeBytes) {
         static DiskTypeTotals of(DirectoryReport directory) {
-            return new DiskTypeTotals(directory.effectiveMaxVolumes(), directory.space().totalBytes(), directory.space().freeBytes());
+            return new DiskTypeTotals(
+                    directory.effectiveMaxVolumes(),
+                    directory.space().totalBytes(),
+                    directory.space().freeBytes());
         }
 
         DiskTypeTotals plus(DiskTypeTotals other) {
-            return new DiskTypeTotals(maxVolumes + other.maxVolumes, totalBytes + other.totalBytes, freeBytes + other.freeBytes);
+            return new DiskTypeTotals(
+                    maxVolumes + other.maxVolumes, totalBytes + other.totalBytes, freeBytes + other.freeBytes);
         }
     }
 
@@ -57,14 +66,24 @@ public final class HeartbeatMessages {
     }
 
     private static List<ReportedVolume> volumes(StoreReport store) {
-        return store.volumes().stream().map(HeartbeatMessages::message).map(ReportedVolume::of).toList();
+        return store.volumes().stream()
+                .map(HeartbeatMessages::message)
+                .map(ReportedVolume::of)
+                .toList();
     }
 
     private static List<VolumeShortInformationMessage> notReported(StoreReport store) {
-        Stream<VolumeShortInformationMessage> unserved = Stream.concat(store.taken().stream(), store.withheld().stream())
-                .map(id -> VolumeShortInformationMessage.newBuilder().setId(id.bits()).build());
-        Stream<VolumeShortInformationMessage> deleted = Stream.concat(store.deleted().stream(), store.expired().stream())
-                .map(id -> VolumeShortInformationMessage.newBuilder().setId(id.bits()).setVersion(RecordVersion.V3.number()).build());
+        Stream<VolumeShortInformationMessage> unserved = Stream.concat(
+                        store.taken().stream(), store.withheld().stream())
+                .map(id -> VolumeShortInformationMessage.newBuilder()
+                        .setId(id.bits())
+                        .build());
+        Stream<VolumeShortInformationMessage> deleted = Stream.concat(
+                        store.deleted().stream(), store.expired().stream())
+                .map(id -> VolumeShortInformationMessage.newBuilder()
+                        .setId(id.bits())
+                        .setVersion(RecordVersion.V3.number())
+                        .build());
         return Stream.concat(unserved, deleted).toList();
     }
 

@@ -75,13 +75,19 @@ final class HeartbeatStream {
 
     /** Confined to the thread in {@link #run}. */
     private VolumeReportDeltas volumes = VolumeReportDeltas.START;
+
     private ShardReportDeltas shards = ShardReportDeltas.START;
 
     private boolean accepted;
 
     HeartbeatStream(
-            ServerAddress address, RpcChannels channels, NodeIdentity node, Supplier<NodeSnapshot> snapshots,
-            Duration responseTimeout, Ticker ticker, HeartbeatEvents callbacks) {
+            ServerAddress address,
+            RpcChannels channels,
+            NodeIdentity node,
+            Supplier<NodeSnapshot> snapshots,
+            Duration responseTimeout,
+            Ticker ticker,
+            HeartbeatEvents callbacks) {
         this.address = address;
         this.channels = channels;
         this.node = node;
@@ -93,7 +99,8 @@ final class HeartbeatStream {
 
     /** Signals the stream thread to send volume changes. */
     void volumesChanged() {
-        if (changePending.compareAndSet(false, true) && !events.offer(new Event.VolumesChanged())) changePending.set(false);
+        if (changePending.compareAndSet(false, true) && !events.offer(new Event.VolumesChanged()))
+            changePending.set(false);
     }
 
     boolean isConnectedTo(ServerAddress master) {
@@ -136,7 +143,9 @@ final class HeartbeatStream {
         switch (ended) {
             case Ended.Stopped _ -> deregister(out);
             case Ended.Redirected _, Ended.DuplicateDirectories _, Ended.Lost _, Ended.NoResponse _ ->
-                out.onError(Status.CANCELLED.withDescription("heartbeat stream ended").asRuntimeException());
+                out.onError(Status.CANCELLED
+                        .withDescription("heartbeat stream ended")
+                        .asRuntimeException());
         }
         return ended;
     }
@@ -190,7 +199,8 @@ final class HeartbeatStream {
     }
 
     private @Nullable Ended handle(HeartbeatResponse response, StreamObserver<Heartbeat> out) {
-        if (response.getDuplicatedUuidsCount() > 0) return new Ended.DuplicateDirectories(List.copyOf(response.getDuplicatedUuidsList()));
+        if (response.getDuplicatedUuidsCount() > 0)
+            return new Ended.DuplicateDirectories(List.copyOf(response.getDuplicatedUuidsList()));
         if (!response.getLeader().isEmpty()) {
             ServerAddress leader;
             try {
@@ -231,10 +241,13 @@ final class HeartbeatStream {
         VolumeReportDeltas.Delta delta = volumes.delta(node, now);
         volumes = delta.next();
         delta.message().ifPresent(out::onNext);
-        boolean isUnexplained = delta.message().isEmpty() && shardDelta.message().isEmpty();
+        boolean isUnexplained =
+                delta.message().isEmpty() && shardDelta.message().isEmpty();
         // A delta carries no sizes or flags. Until those arrive, a volume moved from another server appears empty and
         // writable.
-        boolean hasNew = delta.message().filter(message -> message.getNewVolumesCount() > 0).isPresent();
+        boolean hasNew = delta.message()
+                .filter(message -> message.getNewVolumesCount() > 0)
+                .isPresent();
         // If no volume was added or removed, one must have changed, for example to read-only.
         if (isUnexplained || (hasNew && volumes.changesOnly())) sendVolumes(out);
     }
@@ -245,7 +258,8 @@ final class HeartbeatStream {
             out.onCompleted();
             long deadline = ticker.nanos() + DEREGISTER_TIMEOUT.toNanos();
             long remainingNanos = DEREGISTER_TIMEOUT.toNanos();
-            while (remainingNanos > 0 && !(events.poll(remainingNanos, TimeUnit.NANOSECONDS) instanceof Event.StreamEnded)) {
+            while (remainingNanos > 0
+                    && !(events.poll(remainingNanos, TimeUnit.NANOSECONDS) instanceof Event.StreamEnded)) {
                 remainingNanos = deadline - ticker.nanos();
             }
         } catch (InterruptedException interrupted) {

@@ -59,7 +59,8 @@ public final class KnownMasters {
             if (!disk.exists(file)) return Content.EMPTY;
             String text = read();
             for (String line : text.lines().toList()) {
-                if (line.startsWith(CLUSTER)) cluster = line.substring(CLUSTER.length()).strip();
+                if (line.startsWith(CLUSTER))
+                    cluster = line.substring(CLUSTER.length()).strip();
                 else if (!line.isBlank()) masters.add(ServerAddress.parse(line.strip()));
             }
         } catch (IOException | IllegalArgumentException unreadable) {
@@ -78,7 +79,7 @@ public final class KnownMasters {
         try (DiskFile content = disk.open(file, Disk.Open.READ)) {
             int size = (int) Math.min(MAX_BYTES, content.size());
             ByteBuffer bytes = ByteBuffer.allocate(size);
-            while (bytes.hasRemaining() && content.read(bytes, bytes.position()) > 0) { }
+            while (bytes.hasRemaining() && content.read(bytes, bytes.position()) > 0) {}
             return StandardCharsets.UTF_8.decode(bytes.flip()).toString();
         }
     }
@@ -86,7 +87,8 @@ public final class KnownMasters {
     /** Replaces the file. Failures are logged and otherwise ignored. */
     void store(Content state) {
         StringBuilder text = new StringBuilder();
-        if (!state.cluster().isEmpty()) text.append(CLUSTER).append(state.cluster()).append('\n');
+        if (!state.cluster().isEmpty())
+            text.append(CLUSTER).append(state.cluster()).append('\n');
         state.masters().forEach(master -> text.append(master.withBothPorts()).append('\n'));
         Path temporary = file.resolveSibling(FILE + ".tmp");
         try {

@@ -38,6 +38,7 @@ final class LeaderWatcher implements AutoCloseable {
      * because a cluster may have thousands of servers.
      */
     private static final int MAX_BACKOFF_DOUBLINGS = 4;
+
     private static final Duration SEAWEED_RETRY_INTERVAL = Duration.ofSeconds(30);
     private static final int MAX_MASTERS = 64;
     /** How long a rejection is displayed. It is refreshed each time the rejected leader is seen again. */
@@ -53,6 +54,7 @@ final class LeaderWatcher implements AutoCloseable {
     /** Known masters by HTTP address, with those from the command line first. */
     @GuardedBy("lock")
     private final Map<String, ServerAddress> masters = new LinkedHashMap<>();
+
     @GuardedBy("lock")
     private final List<Thread> threads = new ArrayList<>();
     /** Term of the last leader reported to the listener. */
@@ -65,6 +67,7 @@ final class LeaderWatcher implements AutoCloseable {
     /** Reason for the most recent leader rejection; the next field holds its time. */
     @GuardedBy("lock")
     private String rejection = "";
+
     @GuardedBy("lock")
     private long rejectedNanos;
 
@@ -115,7 +118,9 @@ final class LeaderWatcher implements AutoCloseable {
     List<ServerAddress> ownMasters() {
         lock.lock();
         try {
-            return masters.values().stream().filter(master -> foreignClusterReason(master).isEmpty()).toList();
+            return masters.values().stream()
+                    .filter(master -> foreignClusterReason(master).isEmpty())
+                    .toList();
         } finally {
             lock.unlock();
         }
@@ -128,7 +133,8 @@ final class LeaderWatcher implements AutoCloseable {
         lock.lock();
         try {
             return masters.values().stream()
-                    .anyMatch(master -> observed.clusterOf(master).isPresent() && foreignClusterReason(master).isEmpty());
+                    .anyMatch(master -> observed.clusterOf(master).isPresent()
+                            && foreignClusterReason(master).isEmpty());
         } finally {
             lock.unlock();
         }
@@ -182,7 +188,8 @@ final class LeaderWatcher implements AutoCloseable {
             boolean isSeaweed = false;
             Context before = context.attach();
             try {
-                Iterator<LeaderView> views = MastersGrpc.newBlockingStub(channels.to(master)).watchLeader(request());
+                Iterator<LeaderView> views =
+                        MastersGrpc.newBlockingStub(channels.to(master)).watchLeader(request());
                 while (views.hasNext()) {
                     handle(master, views.next());
                     failures = 0;
@@ -195,7 +202,9 @@ final class LeaderWatcher implements AutoCloseable {
                 context.detach(before);
             }
             try {
-                TimeUnit.NANOSECONDS.sleep((isSeaweed ? SEAWEED_RETRY_INTERVAL : backoffAfter(failures++, isWatchingOwnCluster())).toNanos());
+                TimeUnit.NANOSECONDS.sleep(
+                        (isSeaweed ? SEAWEED_RETRY_INTERVAL : backoffAfter(failures++, isWatchingOwnCluster()))
+                                .toNanos());
             } catch (InterruptedException closed) {
                 return;
             }
@@ -209,7 +218,9 @@ final class LeaderWatcher implements AutoCloseable {
      * @param othersReportLeader whether another master is reporting the leader
      */
     static Duration backoffAfter(int failures, boolean othersReportLeader) {
-        return othersReportLeader ? Duration.ofNanos(RETRY_BACKOFF.toNanos() << Math.min(failures, MAX_BACKOFF_DOUBLINGS)) : RETRY_BACKOFF;
+        return othersReportLeader
+                ? Duration.ofNanos(RETRY_BACKOFF.toNanos() << Math.min(failures, MAX_BACKOFF_DOUBLINGS))
+                : RETRY_BACKOFF;
     }
 
     /**
@@ -219,7 +230,9 @@ final class LeaderWatcher implements AutoCloseable {
     private WatchLeaderRequest request() {
         lock.lock();
         try {
-            return WatchLeaderRequest.newBuilder().setClusterId(affinity.cluster()).build();
+            return WatchLeaderRequest.newBuilder()
+                    .setClusterId(affinity.cluster())
+                    .build();
         } finally {
             lock.unlock();
         }
@@ -303,7 +316,9 @@ final class LeaderWatcher implements AutoCloseable {
     @GuardedBy("lock")
     private KnownMasters.Content content() {
         List<ServerAddress> own = masters.values().stream()
-                .filter(master -> observed.clusterOf(master).filter(cluster -> !cluster.isEmpty() && !affinity.isOwn(cluster)).isEmpty())
+                .filter(master -> observed.clusterOf(master)
+                        .filter(cluster -> !cluster.isEmpty() && !affinity.isOwn(cluster))
+                        .isEmpty())
                 .toList();
         return new KnownMasters.Content(affinity.cluster(), own);
     }
@@ -325,11 +340,18 @@ final class LeaderWatcher implements AutoCloseable {
                 yield false;
             }
             case Verdict.Follow() -> {
-                LOG.warn("No master of cluster {} has responded for {} s; now following master {} in cluster {}", affinity.cluster(), ClusterAffinity.TIMEOUT.toSeconds(), leader.get(), view.getClusterId());
+                LOG.warn(
+                        "No master of cluster {} has responded for {} s; now following master {} in cluster {}",
+                        affinity.cluster(),
+                        ClusterAffinity.TIMEOUT.toSeconds(),
+                        leader.get(),
+                        view.getClusterId());
                 rejection = "";
                 term = -1;
                 // Remove masters that belong only to the old cluster, which also ends their threads.
-                masters.values().removeIf(master -> !observed.isConfigured(master) && members.stream().noneMatch(master::isSameServer));
+                masters.values()
+                        .removeIf(master -> !observed.isConfigured(master)
+                                && members.stream().noneMatch(master::isSameServer));
                 yield true;
             }
         };

@@ -13,7 +13,11 @@ public record NodeIdentity(
 
     /** Starts a delta message for volumes added or removed between full heartbeats. */
     Heartbeat.Builder brief() {
-        return Heartbeat.newBuilder().setIp(host).setPort(port).setDataCenter(dataCenter).setRack(rack);
+        return Heartbeat.newBuilder()
+                .setIp(host)
+                .setPort(port)
+                .setDataCenter(dataCenter)
+                .setRack(rack);
     }
 
     /** Starts a full heartbeat, without volumes. */

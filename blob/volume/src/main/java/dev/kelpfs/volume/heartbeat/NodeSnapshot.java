@@ -19,7 +19,9 @@ import java.util.stream.Collectors;
  * @param shards erasure-coded shards, by volume and disk
  */
 public record NodeSnapshot(
-        Heartbeat head, List<ReportedVolume> volumes, List<VolumeShortInformationMessage> notReported,
+        Heartbeat head,
+        List<ReportedVolume> volumes,
+        List<VolumeShortInformationMessage> notReported,
         List<VolumeEcShardInformationMessage> shards) {
     public NodeSnapshot {
         volumes = List.copyOf(volumes);
@@ -34,7 +36,9 @@ public record NodeSnapshot(
 
     /** Returns the ids of volumes that have files on disk but are not served. */
     Set<Integer> unserved() {
-        return notReported.stream().filter(volume -> volume.getVersion() == 0).map(VolumeShortInformationMessage::getId)
+        return notReported.stream()
+                .filter(volume -> volume.getVersion() == 0)
+                .map(VolumeShortInformationMessage::getId)
                 .collect(Collectors.toSet());
     }
 

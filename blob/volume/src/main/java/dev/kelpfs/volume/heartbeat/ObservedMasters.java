@@ -20,6 +20,7 @@ final class ObservedMasters {
     private final Map<String, String> clusters = new HashMap<>();
     /** Each master's self-reported name, keyed by the address used to call it. */
     private final Map<String, String> names = new HashMap<>();
+
     private final Set<String> seaweed = new HashSet<>();
     private final Set<String> configured = new HashSet<>();
 

@@ -71,7 +71,8 @@ record ReconnectPolicy(
      * @param consecutiveTimeouts number of consecutive first heartbeats that received no response
      */
     static Duration responseTimeout(int consecutiveTimeouts) {
-        return Duration.ofNanos(INITIAL_RESPONSE_TIMEOUT.toNanos() << Math.min(consecutiveTimeouts, MAX_TIMEOUT_DOUBLINGS));
+        return Duration.ofNanos(
+                INITIAL_RESPONSE_TIMEOUT.toNanos() << Math.min(consecutiveTimeouts, MAX_TIMEOUT_DOUBLINGS));
     }
 
     /** Returns whether this server must stop because another server uses its directories. */
@@ -103,7 +104,9 @@ record ReconnectPolicy(
 
     /** Returns this state with a different list of seeds. */
     ReconnectPolicy withSeeds(List<ServerAddress> masters) {
-        return masters.equals(seeds) ? this : new ReconnectPolicy(masters, position % masters.size(), redirect, failures, duplicates);
+        return masters.equals(seeds)
+                ? this
+                : new ReconnectPolicy(masters, position % masters.size(), redirect, failures, duplicates);
     }
 
     /** Returns the state after a new leader is discovered, which is tried without backoff. */
@@ -115,7 +118,8 @@ record ReconnectPolicy(
     /** Returns the state after the master has reported another master as the leader. */
     ReconnectPolicy redirectedTo(ServerAddress leader) {
         for (int i = 0; i < seeds.size(); i++) {
-            if (seeds.get(i).isSameServer(leader)) return new ReconnectPolicy(seeds, i, Optional.empty(), failures + 1, duplicates);
+            if (seeds.get(i).isSameServer(leader))
+                return new ReconnectPolicy(seeds, i, Optional.empty(), failures + 1, duplicates);
         }
         return new ReconnectPolicy(seeds, position, Optional.of(leader), failures + 1, duplicates);
     }

@@ -31,7 +31,10 @@ record ShardReportDeltas(Map<ShardGroupKey, VolumeEcShardInformationMessage> ann
 
     /** Builds the heartbeat that lists all shards or reports that there are none. */
     Step beat(NodeSnapshot now) {
-        Heartbeat message = Heartbeat.newBuilder().addAllEcShards(now.shards()).setHasNoEcShards(now.shards().isEmpty()).build();
+        Heartbeat message = Heartbeat.newBuilder()
+                .addAllEcShards(now.shards())
+                .setHasNoEcShards(now.shards().isEmpty())
+                .build();
         return new Step(Optional.of(message), of(now));
     }
 
@@ -41,24 +44,27 @@ record ShardReportDeltas(Map<ShardGroupKey, VolumeEcShardInformationMessage> ann
         Heartbeat.Builder message = node.brief();
         next.announced.forEach((key, shards) ->
                 only(shards, shards.getEcIndexBits() & ~bits(announced, key)).ifPresent(message::addNewEcShards));
-        announced.forEach((key, shards) ->
-                only(shards, shards.getEcIndexBits() & ~bits(next.announced, key)).ifPresent(message::addDeletedEcShards));
+        announced.forEach((key, shards) -> only(shards, shards.getEcIndexBits() & ~bits(next.announced, key))
+                .ifPresent(message::addDeletedEcShards));
         boolean changed = message.getNewEcShardsCount() + message.getDeletedEcShardsCount() > 0;
         return new Step(changed ? Optional.of(message.build()) : Optional.empty(), next);
     }
 
     private static int bits(Map<ShardGroupKey, VolumeEcShardInformationMessage> all, ShardGroupKey key) {
-        return all.getOrDefault(key, VolumeEcShardInformationMessage.getDefaultInstance()).getEcIndexBits();
+        return all.getOrDefault(key, VolumeEcShardInformationMessage.getDefaultInstance())
+                .getEcIndexBits();
     }
 
     /** Returns the message restricted to the given shards, or empty if there are none. */
     private static Optional<VolumeEcShardInformationMessage> only(VolumeEcShardInformationMessage shards, int bits) {
         if (bits == 0) return Optional.empty();
-        VolumeEcShardInformationMessage.Builder subset = shards.toBuilder().setEcIndexBits(bits).clearShardSizes();
+        VolumeEcShardInformationMessage.Builder subset =
+                shards.toBuilder().setEcIndexBits(bits).clearShardSizes();
         int index = 0;
         for (int remaining = shards.getEcIndexBits(); remaining != 0; remaining &= remaining - 1) {
             int lowest = remaining & -remaining;
-            if ((bits & lowest) != 0 && index < shards.getShardSizesCount()) subset.addShardSizes(shards.getShardSizes(index));
+            if ((bits & lowest) != 0 && index < shards.getShardSizesCount())
+                subset.addShardSizes(shards.getShardSizes(index));
             index++;
         }
         return Optional.of(subset.build());

@@ -23,7 +23,9 @@ import java.util.Set;
  * @param announced all volumes reported to the master, in full or short form
  */
 record VolumeReportDeltas(
-        boolean changesOnly, boolean fullReportNext, Map<Integer, Long> reportedHashes,
+        boolean changesOnly,
+        boolean fullReportNext,
+        Map<Integer, Long> reportedHashes,
         Map<Integer, VolumeInformationMessage> announced) {
     static final VolumeReportDeltas START = new VolumeReportDeltas(false, true, Map.of(), Map.of());
 
@@ -70,7 +72,10 @@ record VolumeReportDeltas(
         }
         List<VolumeShortInformationMessage> removedVolumes = removed(now);
         if (added.isEmpty() && removedVolumes.isEmpty()) return new Delta(Optional.empty(), this);
-        Heartbeat message = node.brief().addAllNewVolumes(added).addAllDeletedVolumes(removedVolumes).build();
+        Heartbeat message = node.brief()
+                .addAllNewVolumes(added)
+                .addAllDeletedVolumes(removedVolumes)
+                .build();
         Map<Integer, VolumeInformationMessage> known = byId(now);
         Map<Integer, Long> hashes = new HashMap<>(reportedHashes);
         hashes.keySet().retainAll(known.keySet());
@@ -84,8 +89,12 @@ record VolumeReportDeltas(
         now.volumes().forEach(volume -> removedVolumes.remove(volume.id()));
         if (removedVolumes.isEmpty()) return List.of();
         Set<Integer> unserved = now.unserved();
-        return removedVolumes.values().stream().map(VolumeReportDeltas::brief)
-                .map(volume -> unserved.contains(volume.getId()) ? volume.toBuilder().clearVersion().build() : volume).toList();
+        return removedVolumes.values().stream()
+                .map(VolumeReportDeltas::brief)
+                .map(volume -> unserved.contains(volume.getId())
+                        ? volume.toBuilder().clearVersion().build()
+                        : volume)
+                .toList();
     }
 
     private static Map<Integer, VolumeInformationMessage> byId(NodeSnapshot now) {

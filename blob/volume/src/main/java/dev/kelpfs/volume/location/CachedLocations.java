@@ -46,7 +46,10 @@ public final class CachedLocations implements ReplicaLocator {
         this.source = source;
         this.ticker = ticker;
         this.threads = threads;
-        this.cache = Caffeine.newBuilder().maximumSize(MAX_VOLUMES).executor(Runnable::run).build();
+        this.cache = Caffeine.newBuilder()
+                .maximumSize(MAX_VOLUMES)
+                .executor(Runnable::run)
+                .build();
     }
 
     @Override
@@ -85,7 +88,8 @@ public final class CachedLocations implements ReplicaLocator {
     }
 
     private CacheFreshness freshness(CacheEntry last) {
-        return CacheFreshness.of(ticker.since(last.lastAttemptNanos), last.lookupResult instanceof LocationResult.Found);
+        return CacheFreshness.of(
+                ticker.since(last.lastAttemptNanos), last.lookupResult instanceof LocationResult.Found);
     }
 
     private void refreshInBackground(VolumeId volume) {
@@ -102,7 +106,8 @@ public final class CachedLocations implements ReplicaLocator {
     }
 
     private void complete(VolumeId volume, CompletableFuture<LocationResult> lookup) {
-        LocationResult result = new LocationResult.Unknown("internal error during volume lookup; see this server's log");
+        LocationResult result =
+                new LocationResult.Unknown("internal error during volume lookup; see this server's log");
         try {
             result = cacheResult(volume, source.lookup(volume), lookup);
         } catch (RuntimeException bug) {
@@ -114,14 +119,17 @@ public final class CachedLocations implements ReplicaLocator {
     }
 
     /** Returns the result to use, and caches it unless the entry was invalidated in the meantime. */
-    private LocationResult cacheResult(VolumeId volume, LocationResult lookupResult, CompletableFuture<LocationResult> lookup) {
+    private LocationResult cacheResult(
+            VolumeId volume, LocationResult lookupResult, CompletableFuture<LocationResult> lookup) {
         long now = ticker.nanos();
         if (!(lookupResult instanceof LocationResult.Unknown(var reason))) {
             if (lookups.get(volume) == lookup) cache.put(volume, new CacheEntry(lookupResult, now, now));
             return lookupResult;
         }
         CacheEntry last = cache.getIfPresent(volume);
-        boolean usable = last != null && last.lookupResult instanceof LocationResult.Found && ticker.since(last.lastSuccessNanos).compareTo(MAX_AGE) < 0;
+        boolean usable = last != null
+                && last.lookupResult instanceof LocationResult.Found
+                && ticker.since(last.lastSuccessNanos).compareTo(MAX_AGE) < 0;
         LOG.warn("failed to look up volume {}: {}{}", volume, reason, usable ? "; using stale locations" : "");
         if (last == null || !usable) return lookupResult;
         cache.put(volume, new CacheEntry(last.lookupResult, now, last.lastSuccessNanos));

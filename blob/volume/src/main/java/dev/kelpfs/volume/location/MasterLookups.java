@@ -28,7 +28,10 @@ import java.util.function.Supplier;
  * @param others fallback masters, restricted to the same cluster because volume ids are not unique across clusters
  */
 public record MasterLookups(
-        Supplier<Optional<ServerAddress>> current, Supplier<List<ServerAddress>> others, RpcChannels channels, Ticker ticker)
+        Supplier<Optional<ServerAddress>> current,
+        Supplier<List<ServerAddress>> others,
+        RpcChannels channels,
+        Ticker ticker)
         implements LocationSource {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MASTER_TIMEOUT = Duration.ofSeconds(2);
@@ -36,7 +39,6 @@ public record MasterLookups(
      * Substring of the master's error message for a nonexistent volume. Other messages explain why an existing volume
      * is unreachable.
      */
-
     @Override
     public LocationResult lookup(VolumeId volume) {
         Set<ServerAddress> masters = new LinkedHashSet<>();
@@ -61,15 +63,20 @@ public record MasterLookups(
     private LocationResult lookup(ServerAddress master, VolumeId volume, Duration timeout) {
         LookupVolumeResponse response = SeaweedGrpc.newBlockingStub(channels.to(master))
                 .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .lookupVolume(LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build());
+                .lookupVolume(LookupVolumeRequest.newBuilder()
+                        .addVolumeOrFileIds(volume.toString())
+                        .build());
         List<ReplicaLocation> replicas = new ArrayList<>();
         for (LookupVolumeResponse.VolumeIdLocation found : response.getVolumeIdLocationsList()) {
             for (Location location : found.getLocationsList()) replicas.add(toReplicaLocation(location));
         }
         if (!replicas.isEmpty()) return new LocationResult.Found(replicas);
-        return response.getVolumeIdLocationsList().stream().map(LookupVolumeResponse.VolumeIdLocation::getError)
-                .filter(error -> !error.isEmpty() && !SeaweedErrors.isUnknownVolume(error)).findFirst()
-                .<LocationResult>map(LocationResult.Unknown::new).orElseGet(LocationResult.NotFound::new);
+        return response.getVolumeIdLocationsList().stream()
+                .map(LookupVolumeResponse.VolumeIdLocation::getError)
+                .filter(error -> !error.isEmpty() && !SeaweedErrors.isUnknownVolume(error))
+                .findFirst()
+                .<LocationResult>map(LocationResult.Unknown::new)
+                .orElseGet(LocationResult.NotFound::new);
     }
 
     private static ReplicaLocation toReplicaLocation(Location location) {

@@ -40,11 +40,14 @@ public record ManifestPath(List<String> fileIds) {
     public ManifestPath with(FileId manifest) {
         String id = manifest.toString();
         if (fileIds.contains(id)) {
-            throw new HttpException(500, "chunk manifest " + id + " contains itself: " + String.join(" > ", fileIds) + " > " + id);
+            throw new HttpException(
+                    500, "chunk manifest " + id + " contains itself: " + String.join(" > ", fileIds) + " > " + id);
         }
         if (fileIds.size() >= MAX_DEPTH) {
-            throw new HttpException(500, "chunk manifests are nested more than " + MAX_DEPTH + " deep: "
-                    + String.join(" > ", fileIds) + " > " + id);
+            throw new HttpException(
+                    500,
+                    "chunk manifests are nested more than " + MAX_DEPTH + " deep: " + String.join(" > ", fileIds)
+                            + " > " + id);
         }
         List<String> longer = new ArrayList<>(fileIds);
         longer.add(id);

@@ -14,8 +14,8 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,7 +66,12 @@ public final class PeerChunks implements AutoCloseable {
      * @param outgoing TLS settings for requests to other servers
      */
     public PeerChunks(
-            ReplicaLocator locations, Supplier<String> self, Keys keys, Ticker ticker, RandomGenerator random, PeerHttpSettings outgoing) {
+            ReplicaLocator locations,
+            Supplier<String> self,
+            Keys keys,
+            Ticker ticker,
+            RandomGenerator random,
+            PeerHttpSettings outgoing) {
         this.outgoing = outgoing;
         this.locations = locations;
         this.self = self;
@@ -93,7 +98,8 @@ public final class PeerChunks implements AutoCloseable {
             if (partial) request.header("Range", "bytes=" + from + "-" + (from + count - 1));
             try {
                 HttpResponse<InputStream> response = client().send(request.GET().build(), BodyHandlers.ofInputStream());
-                long contentLength = response.headers().firstValueAsLong("Content-Length").orElse(count);
+                long contentLength =
+                        response.headers().firstValueAsLong("Content-Length").orElse(count);
                 boolean succeeded = response.statusCode() == (partial ? PARTIAL : OK);
                 if (succeeded && contentLength == count) return new StallDetectingStream(response.body(), ticker);
                 response.body().close();
@@ -141,8 +147,11 @@ public final class PeerChunks implements AutoCloseable {
         String reason = "no known location for volume " + chunk.volume();
         for (String holder : shuffledHolders(chunk)) {
             try {
-                HttpResponse<String> response =
-                        client().send(request(holder, chunk, path, keys.write()).DELETE().build(), BodyHandlers.ofString());
+                HttpResponse<String> response = client().send(
+                                request(holder, chunk, path, keys.write())
+                                        .DELETE()
+                                        .build(),
+                                BodyHandlers.ofString());
                 int status = response.statusCode();
                 if ((status >= OK && status < MULTIPLE_CHOICES) || status == NOT_FOUND) return Optional.empty();
                 reason = "[" + status + "] " + url(holder, chunk) + ": " + response.body();

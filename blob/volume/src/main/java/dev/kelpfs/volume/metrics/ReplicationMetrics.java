@@ -36,11 +36,12 @@ public final class ReplicationMetrics {
     private final Counter failures;
 
     ReplicationMetrics(VolumeMetrics metrics) {
-        Counter operations =
-                metrics.counter("replication_operations_total", "writes and deletes sent to other replicas", "operation", "result");
+        Counter operations = metrics.counter(
+                "replication_operations_total", "writes and deletes sent to other replicas", "operation", "result");
         Histogram times =
                 metrics.histogram("replication_seconds", "time until all other replicas have responded", "operation");
-        targets = metrics.histogram("replication_targets", "number of servers each change is replicated to", TARGET_BOUNDS);
+        targets = metrics.histogram(
+                "replication_targets", "number of servers each change is replicated to", TARGET_BOUNDS);
         failures = metrics.counter(
                 "replication_failures_total", "writes and deletes that failed on a replica", "operation", "reason");
         for (Operation operation : Operation.values()) {

@@ -18,8 +18,11 @@ public final class ScrubMetrics {
         this.clock = clock;
         corruptVolumes = metrics.plainCounter("scrub_volume_failures", "corrupt volumes found by scrubs");
         healed = metrics.counter("healed_records", "corrupt records repaired from other replicas");
-        metrics.gauge("scrub_last_time_seconds", "completion time of the last scrub", out -> lastEpochSeconds.forEach(
-                (mode, seconds) -> out.call(seconds, mode)), "mode");
+        metrics.gauge(
+                "scrub_last_time_seconds",
+                "completion time of the last scrub",
+                out -> lastEpochSeconds.forEach((mode, seconds) -> out.call(seconds, mode)),
+                "mode");
     }
 
     public void foundCorrupt(String mode) {

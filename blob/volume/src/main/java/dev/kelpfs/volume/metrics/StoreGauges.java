@@ -14,17 +14,29 @@ public final class StoreGauges {
 
     public static void register(VolumeMetrics metrics, Store store, long startEpochSeconds) {
         metrics.gauge("start_time_seconds", "server start time", out -> out.call((double) startEpochSeconds));
-        metrics.gauge("max_volumes", "maximum number of volumes across all directories", out -> out.call(
-                store.report().directories().stream().mapToInt(DirectoryReport::effectiveMaxVolumes).sum()));
-        metrics.gauge("volumes", "mounted volumes",
+        metrics.gauge(
+                "max_volumes",
+                "maximum number of volumes across all directories",
+                out -> out.call(store.report().directories().stream()
+                        .mapToInt(DirectoryReport::effectiveMaxVolumes)
+                        .sum()));
+        metrics.gauge(
+                "volumes",
+                "mounted volumes",
                 out -> byCollection(store.report(), volume -> 1)
                         .forEach((collection, count) -> out.call(count, collection, "volume")),
-                "collection", "type");
-        metrics.gauge("read_only_volumes", "read-only volumes",
+                "collection",
+                "type");
+        metrics.gauge(
+                "read_only_volumes",
+                "read-only volumes",
                 out -> byCollection(store.report(), volume -> volume.readOnly() ? 1 : 0)
                         .forEach((collection, count) -> out.call(count, collection, "IsReadOnly")),
-                "collection", "type");
-        metrics.gauge("total_disk_size", "total size of volumes in bytes",
+                "collection",
+                "type");
+        metrics.gauge(
+                "total_disk_size",
+                "total size of volumes in bytes",
                 out -> {
                     StoreReport report = store.report();
                     byCollection(report, VolumeReport::datBytes)
@@ -32,8 +44,11 @@ public final class StoreGauges {
                     byCollection(report, VolumeReport::deletedBytes)
                             .forEach((collection, bytes) -> out.call(bytes, collection, "deleted_bytes"));
                 },
-                "collection", "type");
-        metrics.gauge("resource", "disk space",
+                "collection",
+                "type");
+        metrics.gauge(
+                "resource",
+                "disk space",
                 out -> store.report().directories().forEach(directory -> {
                     String name = directory.path().toString();
                     out.call((double) directory.space().totalBytes(), name, "all");
@@ -41,7 +56,8 @@ public final class StoreGauges {
                     out.call((double) directory.space().freeBytes(), name, "free");
                     out.call((double) directory.space().freeBytes(), name, "avail");
                 }),
-                "name", "type");
+                "name",
+                "type");
     }
 
     private static Map<String, Long> byCollection(StoreReport report, ToLongFunction<VolumeReport> value) {

@@ -46,7 +46,12 @@ public final class VolumeMetrics {
 
     /** Registers a counter, appending {@code _total} to its name if missing. */
     Counter counter(String name, String help, String... labels) {
-        return Counter.builder().name(PREFIX + name).help(help).withoutExemplars().labelNames(labels).register(registry);
+        return Counter.builder()
+                .name(PREFIX + name)
+                .help(help)
+                .withoutExemplars()
+                .labelNames(labels)
+                .register(registry);
     }
 
     PlainCounter plainCounter(String name, String help) {
@@ -56,19 +61,34 @@ public final class VolumeMetrics {
     }
 
     Histogram histogram(String name, String help, String... labels) {
-        return Histogram.builder().name(PREFIX + name).help(help)
-                .classicOnly().classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS)
-                .withoutExemplars().labelNames(labels).register(registry);
+        return Histogram.builder()
+                .name(PREFIX + name)
+                .help(help)
+                .classicOnly()
+                .classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS)
+                .withoutExemplars()
+                .labelNames(labels)
+                .register(registry);
     }
 
     Histogram histogram(String name, String help, double[] upperBounds) {
-        return Histogram.builder().name(PREFIX + name).help(help)
-                .classicOnly().classicUpperBounds(upperBounds).withoutExemplars().register(registry);
+        return Histogram.builder()
+                .name(PREFIX + name)
+                .help(help)
+                .classicOnly()
+                .classicUpperBounds(upperBounds)
+                .withoutExemplars()
+                .register(registry);
     }
 
     /** Registers a gauge that is computed on every scrape. */
     public void gauge(String name, String help, Consumer<GaugeWithCallback.Callback> values, String... labels) {
-        GaugeWithCallback.builder().name(PREFIX + name).help(help).labelNames(labels).callback(values).register(registry);
+        GaugeWithCallback.builder()
+                .name(PREFIX + name)
+                .help(help)
+                .labelNames(labels)
+                .callback(values)
+                .register(registry);
     }
 
     /** Records a finished request. The status is 0 if the client disconnected before the response. */

@@ -52,7 +52,10 @@ final class LineQuery {
         result.append('{');
         for (int i = 0; i < selections.size(); i++) {
             JsonNode value = find(object, selections.get(i));
-            result.append(i == 0 ? "" : ",").append(selections.get(i)).append(':').append(value.isMissingNode() ? "" : value);
+            result.append(i == 0 ? "" : ",")
+                    .append(selections.get(i))
+                    .append(':')
+                    .append(value.isMissingNode() ? "" : value);
         }
         result.append('}');
     }

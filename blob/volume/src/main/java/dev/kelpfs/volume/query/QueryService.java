@@ -75,7 +75,9 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
                 Optional<ByteString> data = read(text);
                 // As in SeaweedFS, a cookie mismatch ends the stream without an error.
                 if (data.isEmpty()) return response;
-                response.send(QueriedStripe.newBuilder().setRecords(ByteString.copyFromUtf8(query.run(data.get().toStringUtf8()))).build());
+                response.send(QueriedStripe.newBuilder()
+                        .setRecords(ByteString.copyFromUtf8(query.run(data.get().toStringUtf8())))
+                        .build());
             }
             return response;
         });
@@ -93,12 +95,15 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
         return store.volume(id).orElseThrow(() -> volumeNotFound("not found volume id " + id));
     }
 
-    private static void sendAll(Volume volume, StreamingResponse<ReadAllNeedlesResponse> response) throws StatusException, IOException {
-        try (PinnedFiles files = volume.pinFiles().orElseThrow(() -> volumeNotFound("not found volume id " + volume.id()))) {
+    private static void sendAll(Volume volume, StreamingResponse<ReadAllNeedlesResponse> response)
+            throws StatusException, IOException {
+        try (PinnedFiles files =
+                volume.pinFiles().orElseThrow(() -> volumeNotFound("not found volume id " + volume.id()))) {
             long rows = Math.min(files.expected().idx(), files.found().idx()) / IndexRow.BYTES;
             RowsByOffset.walk(files.idx(), rows, (_, keyBits, entry) -> {
                 if (!IndexEntry.isLive(entry) || !files.isLive(keyBits, entry)) return;
-                Optional<RawRecord> record = volume.records().recordAt(IndexEntry.offset(entry), IndexEntry.bodyBytes(entry));
+                Optional<RawRecord> record =
+                        volume.records().recordAt(IndexEntry.offset(entry), IndexEntry.bodyBytes(entry));
                 if (record.isPresent()) response.send(message(volume.id(), record.get()));
             });
         }
@@ -127,10 +132,13 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
         } catch (IllegalArgumentException invalid) {
             throw failed("\"" + text + "\" is not a valid file id: " + invalid.getMessage());
         }
-        if (!(mounted(id.volume()).find(id.key()) instanceof FindResult.Hit hit)) throw failed("file " + text + " was not found");
+        if (!(mounted(id.volume()).find(id.key()) instanceof FindResult.Hit hit))
+            throw failed("file " + text + " was not found");
         try (FoundNeedle needle = hit.needle()) {
             NeedleRecord record = needle.readRecord();
-            return record.metadata().hasCookie(id.cookie()) ? Optional.of(ByteString.copyFrom(record.data())) : Optional.empty();
+            return record.metadata().hasCookie(id.cookie())
+                    ? Optional.of(ByteString.copyFrom(record.data()))
+                    : Optional.empty();
         }
     }
 }

@@ -30,7 +30,10 @@ public final class ForwardedChanges {
     private final ReplicaRequests requests;
 
     ForwardedChanges(
-            PeerClient client, ReplicaLocator locations, Supplier<String> self, Supplier<? extends CharSequence> requestIds,
+            PeerClient client,
+            ReplicaLocator locations,
+            Supplier<String> self,
+            Supplier<? extends CharSequence> requestIds,
             ReplicaRequests requests) {
         this.client = client;
         this.locations = locations;
@@ -58,7 +61,10 @@ public final class ForwardedChanges {
      * @param md5 the MD5 sent by the client, or empty if none
      */
     public Result write(VolumeId volume, ReplicaWrite write, String query, String md5) {
-        return send(volume, holder -> requests.forwardedWrite(write, holder, query, md5, requestIds.get().toString()));
+        return send(
+                volume,
+                holder -> requests.forwardedWrite(
+                        write, holder, query, md5, requestIds.get().toString()));
     }
 
     /**
@@ -67,8 +73,10 @@ public final class ForwardedChanges {
      * @param headers alternating header names and values
      */
     public Result delete(VolumeId volume, String rawPath, String query, String token, List<String> headers) {
-        return send(volume, holder ->
-                requests.forwardedDelete(rawPath, holder, query, token, headers, requestIds.get().toString()));
+        return send(
+                volume,
+                holder -> requests.forwardedDelete(
+                        rawPath, holder, query, token, headers, requestIds.get().toString()));
     }
 
     private Result send(VolumeId volume, Function<String, PeerRequest> request) {
@@ -76,7 +84,8 @@ public final class ForwardedChanges {
         for (int lookup = 0; lookup < MAX_LOOKUPS; lookup++) {
             switch (locations.locate(volume)) {
                 case LocationResult.Unknown(var cause) -> {
-                    return new Result.Unreachable("volume " + volume + " is not on this server, and its location lookup failed: " + cause);
+                    return new Result.Unreachable(
+                            "volume " + volume + " is not on this server, and its location lookup failed: " + cause);
                 }
                 case LocationResult.NotFound _ -> {
                     return notFound(volume);
@@ -87,7 +96,8 @@ public final class ForwardedChanges {
                     for (String holder : holders) {
                         switch (exchange(request.apply(holder))) {
                             case PeerOutcome.Responded response -> {
-                                if (!ForwardedRequest.isVolumeAbsent(response.headers())) return new Result.Responded(response);
+                                if (!ForwardedRequest.isVolumeAbsent(response.headers()))
+                                    return new Result.Responded(response);
                                 reason = holder + " no longer has the volume";
                             }
                             case PeerOutcome.Failed(var kind, var cause) -> {
@@ -112,13 +122,16 @@ public final class ForwardedChanges {
 
     private List<String> otherServers(List<ReplicaLocation> holders) {
         String selfUrl = self.get();
-        List<String> urls = new ArrayList<>(holders.stream().map(ReplicaLocation::url).distinct().toList());
+        List<String> urls = new ArrayList<>(
+                holders.stream().map(ReplicaLocation::url).distinct().toList());
         urls.remove(selfUrl);
         return urls;
     }
 
     private static Result notFound(VolumeId volume) {
-        return new Result.NotFound("volume " + volume + " is not on this server, and the master has no other location for it;" + " request a new assignment from the master");
+        return new Result.NotFound(
+                "volume " + volume + " is not on this server, and the master has no other location for it;"
+                        + " request a new assignment from the master");
     }
 
     private static Result unreachable(VolumeId volume, String reason) {

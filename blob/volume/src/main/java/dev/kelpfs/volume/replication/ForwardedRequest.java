@@ -18,6 +18,7 @@ public final class ForwardedRequest {
     private static final String NAME = "proxied";
     /** Header indicating that the entire volume is missing from this server, not just the file. */
     private static final AsciiString VOLUME = AsciiString.cached("Kelp-Volume");
+
     private static final AsciiString ABSENT = AsciiString.cached("absent");
 
     private ForwardedRequest() {}

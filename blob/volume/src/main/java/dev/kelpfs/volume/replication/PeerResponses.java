@@ -47,7 +47,9 @@ final class PeerResponses {
     /** Returns the body size of the record that a peer deleted. */
     static long deletedBytes(PeerOutcome.Responded response) {
         JsonNode json = response.status() == 202 ? json(response) : null;
-        return json == null || !json.path("size").isNumber() ? 0 : json.path("size").asLong();
+        return json == null || !json.path("size").isNumber()
+                ? 0
+                : json.path("size").asLong();
     }
 
     private static boolean isSuccess(PeerOutcome.Responded response) {
@@ -55,7 +57,9 @@ final class PeerResponses {
     }
 
     private static String describeError(PeerOutcome.Responded response, @Nullable JsonNode json) {
-        String message = json != null && json.has("error") ? json.path("error").asString("") : response.text().strip();
+        String message = json != null && json.has("error")
+                ? json.path("error").asString("")
+                : response.text().strip();
         String truncated = message.length() > MAX_ERROR_CHARS ? message.substring(0, MAX_ERROR_CHARS) + "..." : message;
         return "returned " + response.status() + (truncated.isEmpty() ? "" : ": " + truncated);
     }

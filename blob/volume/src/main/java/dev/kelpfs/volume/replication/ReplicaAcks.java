@@ -8,10 +8,13 @@ import java.util.function.Consumer;
 /** Collects the responses from all peers to one write or delete. Thread-safe. */
 final class ReplicaAcks {
     private final Consumer<ReplicationResult> callback;
+
     @GuardedBy("this")
     private final List<String> failures = new ArrayList<>(0);
+
     @GuardedBy("this")
     private int pending;
+
     @GuardedBy("this")
     private long deletedBytes;
 

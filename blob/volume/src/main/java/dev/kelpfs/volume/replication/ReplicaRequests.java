@@ -47,11 +47,17 @@ final class ReplicaRequests {
      */
     PeerRequest forwardedWrite(ReplicaWrite write, String peer, String query, String md5, String requestId) {
         List<String> extraHeaders = md5.isEmpty() ? List.of() : List.of("Content-MD5", md5);
-        return form(write, List.of(peer), forwarded(write.rawPath(), query), requestId, extraHeaders, FORWARD_TIMEOUT).getFirst();
+        return form(write, List.of(peer), forwarded(write.rawPath(), query), requestId, extraHeaders, FORWARD_TIMEOUT)
+                .getFirst();
     }
 
     private List<PeerRequest> form(
-            ReplicaWrite write, List<String> peers, String target, String requestId, List<String> extraHeaders, Duration timeout) {
+            ReplicaWrite write,
+            List<String> peers,
+            String target,
+            String requestId,
+            List<String> extraHeaders,
+            Duration timeout) {
         String boundary = Long.toHexString(random.nextLong()) + Long.toHexString(random.nextLong());
         List<ByteBuf> body = new ArrayList<>(write.data().size() + 2);
         body.add(text("--" + boundary + "\r\n" + partHead(write) + "\r\n"));
@@ -85,7 +91,8 @@ final class ReplicaRequests {
      *
      * @param extraHeaders alternating header names and values
      */
-    PeerRequest forwardedDelete(String rawPath, String peer, String query, String token, List<String> extraHeaders, String requestId) {
+    PeerRequest forwardedDelete(
+            String rawPath, String peer, String query, String token, List<String> extraHeaders, String requestId) {
         List<String> headers = new ArrayList<>(extraHeaders);
         addCommon(headers, token, requestId);
         return new PeerRequest(HttpMethod.DELETE, peer, forwarded(rawPath, query), headers, List.of(), FORWARD_TIMEOUT);
@@ -108,7 +115,8 @@ final class ReplicaRequests {
         StringBuilder head = new StringBuilder("Content-Disposition: form-data; name=\"file\"; ");
         appendFileName(head, write.name());
         head.append("\r\n");
-        if (!write.mime().isEmpty()) head.append("Content-Type: ").append(write.mime()).append("\r\n");
+        if (!write.mime().isEmpty())
+            head.append("Content-Type: ").append(write.mime()).append("\r\n");
         if (write.compressed()) head.append("Content-Encoding: gzip\r\n");
         return head.toString();
     }
@@ -120,7 +128,9 @@ final class ReplicaRequests {
     private static void appendFileName(StringBuilder head, String name) {
         boolean plain = name.chars().noneMatch(c -> c < ' ' || c == 0x7f);
         if (plain) {
-            head.append("filename=\"").append(name.replace("\\", "\\\\").replace("\"", "\\\"")).append('"');
+            head.append("filename=\"")
+                    .append(name.replace("\\", "\\\\").replace("\"", "\\\""))
+                    .append('"');
             return;
         }
         head.append("filename*=utf-8''");

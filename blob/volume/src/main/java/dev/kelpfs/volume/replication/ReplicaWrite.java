@@ -19,8 +19,18 @@ import java.util.Map;
  * @param token the file's token, or empty if there is none
  */
 public record ReplicaWrite(
-        String rawPath, List<ByteBuffer> data, int checksum, boolean compressed, boolean manifest, String name, String mime,
-        Map<String, String> pairs, long modifiedEpochSeconds, Ttl ttl, boolean fsync, String token) {
+        String rawPath,
+        List<ByteBuffer> data,
+        int checksum,
+        boolean compressed,
+        boolean manifest,
+        String name,
+        String mime,
+        Map<String, String> pairs,
+        long modifiedEpochSeconds,
+        Ttl ttl,
+        boolean fsync,
+        String token) {
     public ReplicaWrite {
         data = List.copyOf(data);
         pairs = Map.copyOf(pairs);

@@ -33,7 +33,10 @@ public final class ReplicaWriteMessage {
 
     /** Returns whether a write can be sent as a message. */
     static boolean canEncode(ReplicaWrite write) {
-        if (write.fsync() || write.manifest() || write.rawPath().indexOf('%') >= 0 || write.pairs().size() > MAX_PAIRS) return false;
+        if (write.fsync()
+                || write.manifest()
+                || write.rawPath().indexOf('%') >= 0
+                || write.pairs().size() > MAX_PAIRS) return false;
         long bytes = 0;
         for (ByteBuffer piece : write.data()) bytes += piece.remaining();
         return bytes <= MAX_DATA_BYTES;
@@ -42,7 +45,9 @@ public final class ReplicaWriteMessage {
     static void write(ReplicaWrite write, ByteBuf out) {
         text(write.rawPath(), out);
         text(write.token(), out);
-        out.writeLong(write.modifiedEpochSeconds()).writeInt(write.ttl().toWire()).writeBoolean(write.compressed());
+        out.writeLong(write.modifiedEpochSeconds())
+                .writeInt(write.ttl().toWire())
+                .writeBoolean(write.compressed());
         text(write.name(), out);
         text(write.mime(), out);
         out.writeInt(write.pairs().size());
@@ -72,7 +77,18 @@ public final class ReplicaWriteMessage {
             int checksum = in.readInt();
             List<ByteBuffer> data = in.isReadable() ? List.of(in.nioBuffer()) : List.of();
             return new ReplicaWrite(
-                    path, data, checksum, compressed, false, name, mime, pairs, modifiedEpochSeconds, ttl, false, token);
+                    path,
+                    data,
+                    checksum,
+                    compressed,
+                    false,
+                    name,
+                    mime,
+                    pairs,
+                    modifiedEpochSeconds,
+                    ttl,
+                    false,
+                    token);
         } catch (IndexOutOfBoundsException truncated) {
             throw new IllegalArgumentException("truncated replica write message", truncated);
         }

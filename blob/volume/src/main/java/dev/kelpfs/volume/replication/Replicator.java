@@ -48,8 +48,13 @@ public final class Replicator {
      * @param random must be thread-safe
      */
     public Replicator(
-            PeerClient client, ReplicaLocator locations, Supplier<String> self, Supplier<? extends CharSequence> requestIds,
-            RandomGenerator random, ReplicationMetrics metrics, Ticker ticker) {
+            PeerClient client,
+            ReplicaLocator locations,
+            Supplier<String> self,
+            Supplier<? extends CharSequence> requestIds,
+            RandomGenerator random,
+            ReplicationMetrics metrics,
+            Ticker ticker) {
         this.client = client;
         this.locations = locations;
         this.self = self;
@@ -80,16 +85,22 @@ public final class Replicator {
         return switch (locations.locate(volume)) {
             case LocationResult.Found(var holders) -> {
                 List<String> urls = otherServers(holders);
-                yield urls.size() + 1 >= replicaCount ? new ReplicaPeers.Available(urls) : tooFew(volume, urls, replicaCount);
+                yield urls.size() + 1 >= replicaCount
+                        ? new ReplicaPeers.Available(urls)
+                        : tooFew(volume, urls, replicaCount);
             }
             case LocationResult.NotFound _ -> tooFew(volume, List.of(), replicaCount);
             case LocationResult.Unknown(var reason) ->
-                new ReplicaPeers.Insufficient("volume " + volume + " has replication copy count " + replicaCount + ", and the lookup of its other replicas failed: " + reason);
+                new ReplicaPeers.Insufficient("volume " + volume + " has replication copy count " + replicaCount
+                        + ", and the lookup of its other replicas failed: " + reason);
         };
     }
 
     private static ReplicaPeers tooFew(VolumeId volume, List<String> urls, int replicaCount) {
-        return new ReplicaPeers.Insufficient("replicating operations [" + (urls.size() + 1) + "] is less than volume " + volume + " replication copy count [" + replicaCount + "]; the master lists it on this server" + (urls.isEmpty() ? " only" : " and on " + String.join(", ", urls)) + "; write to another volume, or restore the missing server");
+        return new ReplicaPeers.Insufficient("replicating operations [" + (urls.size() + 1) + "] is less than volume "
+                + volume + " replication copy count [" + replicaCount + "]; the master lists it on this server"
+                + (urls.isEmpty() ? " only" : " and on " + String.join(", ", urls))
+                + "; write to another volume, or restore the missing server");
     }
 
     /** Returns the forwarder for changes to non-local volumes. */
@@ -119,7 +130,10 @@ public final class Replicator {
         List<String> formPeers = small ? new ArrayList<>(0) : peers;
         if (small) {
             for (String peer : peers) {
-                boolean sent = client.sendMessage(peer, out -> ReplicaWriteMessage.write(write, out), ReplicaRequests.TIMEOUT,
+                boolean sent = client.sendMessage(
+                        peer,
+                        out -> ReplicaWriteMessage.write(write, out),
+                        ReplicaRequests.TIMEOUT,
                         new MessageResponse(peer, write, acks));
                 if (!sent) formPeers.add(peer);
             }
@@ -128,8 +142,11 @@ public final class Replicator {
     }
 
     private void writeByForm(ReplicaWrite write, List<String> peers, ReplicaAcks acks) {
-        send(Operation.WRITE, requests.write(write, peers, requestIds.get().toString()),
-                response -> PeerResponses.writeError(response, write.checksum()), acks);
+        send(
+                Operation.WRITE,
+                requests.write(write, peers, requestIds.get().toString()),
+                response -> PeerResponses.writeError(response, write.checksum()),
+                acks);
     }
 
     /** Handles a peer's response to a write that was sent as a message. */
@@ -167,8 +184,11 @@ public final class Replicator {
     public ReplicationResult delete(VolumeId volume, String rawPath, String token, List<String> peers) {
         CompletableFuture<ReplicationResult> outcome = new CompletableFuture<>();
         ReplicaAcks acks = begin(volume, Operation.DELETE, peers.size(), outcome::complete);
-        send(Operation.DELETE, requests.delete(rawPath, token, peers, requestIds.get().toString()),
-                PeerResponses::deleteError, acks);
+        send(
+                Operation.DELETE,
+                requests.delete(rawPath, token, peers, requestIds.get().toString()),
+                PeerResponses::deleteError,
+                acks);
         return outcome.join();
     }
 
@@ -186,20 +206,25 @@ public final class Replicator {
         });
     }
 
-    private void send(Operation operation, List<PeerRequest> all, Function<PeerOutcome.Responded, String> error, ReplicaAcks acks) {
+    private void send(
+            Operation operation,
+            List<PeerRequest> all,
+            Function<PeerOutcome.Responded, String> error,
+            ReplicaAcks acks) {
         for (PeerRequest request : all) {
             client.send(request, outcome -> acks.add(resultOf(request.peer(), outcome, operation, error)));
         }
     }
 
-    private ReplicaAcks.Result resultOf(String peer, PeerOutcome outcome, Operation operation,
-            Function<PeerOutcome.Responded, String> error) {
+    private ReplicaAcks.Result resultOf(
+            String peer, PeerOutcome outcome, Operation operation, Function<PeerOutcome.Responded, String> error) {
         return switch (outcome) {
             case PeerOutcome.Responded response -> {
                 String reason = error.apply(response);
                 if (!reason.isEmpty()) metrics.rejected(operation);
                 yield reason.isEmpty()
-                        ? new ReplicaAcks.Result("", operation == Operation.DELETE ? PeerResponses.deletedBytes(response) : 0)
+                        ? new ReplicaAcks.Result(
+                                "", operation == Operation.DELETE ? PeerResponses.deletedBytes(response) : 0)
                         : new ReplicaAcks.Result(peer + " " + reason, 0);
             }
             case PeerOutcome.Failed(var kind, var reason) -> {

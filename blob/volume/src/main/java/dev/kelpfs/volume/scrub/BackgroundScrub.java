@@ -32,6 +32,7 @@ public final class BackgroundScrub implements AutoCloseable {
     private static final String MODE = "BACKGROUND";
     /** Interval between checks for volumes that are due, and the initial delay after startup. */
     private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
+
     private static final Duration SCRUB_INTERVAL = Duration.ofDays(7);
 
     private final Store store;
@@ -50,7 +51,12 @@ public final class BackgroundScrub implements AutoCloseable {
      * @param bytesPerSecond the read rate; 0 disables background scrubbing
      */
     public BackgroundScrub(
-            Store store, RecordHealing healing, ScrubMetrics metrics, long bytesPerSecond, Ticker ticker, RandomGenerator random) {
+            Store store,
+            RecordHealing healing,
+            ScrubMetrics metrics,
+            long bytesPerSecond,
+            Ticker ticker,
+            RandomGenerator random) {
         this.store = store;
         this.healing = healing;
         this.metrics = metrics;
@@ -58,8 +64,16 @@ public final class BackgroundScrub implements AutoCloseable {
         this.ticker = ticker;
         this.random = random;
         this.scrub = new Scrub(ticker, Sleeper.sleeping());
-        this.task = new PeriodicTask("background scrub", Thread.ofPlatform().name("kelp-background-scrub").daemon().factory(),
-                ticker, CHECK_INTERVAL, this::scrubDue).withoutInterrupts();
+        this.task = new PeriodicTask(
+                        "background scrub",
+                        Thread.ofPlatform()
+                                .name("kelp-background-scrub")
+                                .daemon()
+                                .factory(),
+                        ticker,
+                        CHECK_INTERVAL,
+                        this::scrubDue)
+                .withoutInterrupts();
     }
 
     public BackgroundScrub start() {
@@ -81,8 +95,11 @@ public final class BackgroundScrub implements AutoCloseable {
         });
         // Shuffle so that frequent restarts cannot starve some volumes.
         Collections.shuffle(volumes, random);
-        return volumes.stream().min(Comparator.comparing((Volume volume) -> scrubbedNanos.containsKey(volume.id()))
-                .thenComparingLong(volume -> -ticker.since(scrubbedNanos.getOrDefault(volume.id(), ticker.nanos())).toNanos()));
+        return volumes.stream()
+                .min(Comparator.comparing((Volume volume) -> scrubbedNanos.containsKey(volume.id()))
+                        .thenComparingLong(
+                                volume -> -ticker.since(scrubbedNanos.getOrDefault(volume.id(), ticker.nanos()))
+                                        .toNanos()));
     }
 
     private void scrub(Volume volume) {
@@ -93,7 +110,11 @@ public final class BackgroundScrub implements AutoCloseable {
             metrics.ended(MODE);
             if (scrubbed.problems() == 0) return;
             metrics.foundCorrupt(MODE);
-            LOG.error("{} has {} problems; first: {}", volume, scrubbed.problems(), scrubbed.details().getFirst());
+            LOG.error(
+                    "{} has {} problems; first: {}",
+                    volume,
+                    scrubbed.problems(),
+                    scrubbed.details().getFirst());
             healing.heal(volume, scrubbed.corruptKeys());
         } catch (IOException unreadable) {
             LOG.error("failed to scrub {}: {}", volume, unreadable.getMessage());

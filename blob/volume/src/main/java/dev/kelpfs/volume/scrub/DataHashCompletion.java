@@ -35,8 +35,13 @@ public final class DataHashCompletion implements AutoCloseable {
         this.store = store;
         this.enabled = bytesPerSecond > 0;
         this.rate = new ByteRateLimiter(bytesPerSecond, ticker, Sleeper.sleeping(), this::checkRunning);
-        this.task = new PeriodicTask("checksum scan", Thread.ofPlatform().name("kelp-data-hashes").daemon().factory(),
-                ticker, PERIOD, this::completeAll).withoutInterrupts();
+        this.task = new PeriodicTask(
+                        "checksum scan",
+                        Thread.ofPlatform().name("kelp-data-hashes").daemon().factory(),
+                        ticker,
+                        PERIOD,
+                        this::completeAll)
+                .withoutInterrupts();
     }
 
     public DataHashCompletion start() {

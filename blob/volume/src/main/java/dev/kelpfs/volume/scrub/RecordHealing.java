@@ -51,6 +51,7 @@ public final class RecordHealing implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordHealing.class);
     /** Maximum queue length. Dropped records are rediscovered by the next read or scrub. */
     private static final int MAX_QUEUED = 1_000;
+
     private static final int RPC_TIMEOUT_MINUTES = 5;
 
     private final Store store;
@@ -68,7 +69,8 @@ public final class RecordHealing implements AutoCloseable {
      *
      * @param self this server's {@code host:port} as registered with the master
      */
-    public RecordHealing(Store store, ReplicaLocator locations, Supplier<String> self, RpcChannels channels, ScrubMetrics metrics) {
+    public RecordHealing(
+            Store store, ReplicaLocator locations, Supplier<String> self, RpcChannels channels, ScrubMetrics metrics) {
         this.store = store;
         this.locations = locations;
         this.self = self;
@@ -84,7 +86,8 @@ public final class RecordHealing implements AutoCloseable {
 
     /** Queues the repair of a record that a read found to be corrupt. Never blocks. */
     public void request(VolumeId volume, NeedleKey key) {
-        if (!queue.offer(new CorruptRecord(volume, key.bits()))) LOG.debug("repair queue is full; dropping corrupt record {},{}", volume, key);
+        if (!queue.offer(new CorruptRecord(volume, key.bits())))
+            LOG.debug("repair queue is full; dropping corrupt record {},{}", volume, key);
     }
 
     private void work() {
@@ -93,7 +96,9 @@ public final class RecordHealing implements AutoCloseable {
                 List<CorruptRecord> found = new ArrayList<>(List.of(queue.take()));
                 queue.drainTo(found);
                 Map<VolumeId, Set<Long>> byVolume = new HashMap<>();
-                for (CorruptRecord record : found) byVolume.computeIfAbsent(record.volume, _ -> new HashSet<>()).add(record.keyBits);
+                for (CorruptRecord record : found)
+                    byVolume.computeIfAbsent(record.volume, _ -> new HashSet<>())
+                            .add(record.keyBits);
                 byVolume.forEach((id, keys) -> store.volume(id).ifPresent(volume -> heal(volume, keys)));
             }
         } catch (InterruptedException closed) {
@@ -116,7 +121,11 @@ public final class RecordHealing implements AutoCloseable {
             try {
                 healFrom(holder.address(), volume, remaining);
             } catch (StatusRuntimeException failed) {
-                LOG.warn("{}: failed to read the replica on {}: {}", volume, holder.url(), GrpcStatusText.of(failed.getStatus()));
+                LOG.warn(
+                        "{}: failed to read the replica on {}: {}",
+                        volume,
+                        holder.url(),
+                        GrpcStatusText.of(failed.getStatus()));
             } catch (IOException failed) {
                 LOG.warn("{}: failed to repair corrupt records from {}: {}", volume, holder.url(), failed.getMessage());
             }
@@ -124,7 +133,8 @@ public final class RecordHealing implements AutoCloseable {
         int healed = new HashSet<>(keys).size() - remaining.size();
         metrics.healed(healed);
         if (healed > 0) LOG.info("{}: repaired {} corrupt records from other replicas", volume, healed);
-        if (!remaining.isEmpty()) LOG.error("{}: {} corrupt records remain; no other replica has an intact copy", volume, remaining.size());
+        if (!remaining.isEmpty())
+            LOG.error("{}: {} corrupt records remain; no other replica has an intact copy", volume, remaining.size());
         return healed;
     }
 
@@ -139,13 +149,20 @@ public final class RecordHealing implements AutoCloseable {
         for (Map.Entry<Long, Long> found : find(stub, volume, remaining).entrySet()) {
             int bodyBytes = IndexEntry.bodyBytes(found.getValue());
             ReadNeedleBlobRequest request = ReadNeedleBlobRequest.newBuilder()
-                    .setVolumeId(volume.id().bits()).setOffset(IndexEntry.offset(found.getValue())).setSize(bodyBytes).build();
-            ByteBuffer blob = stub.withDeadlineAfter(RPC_TIMEOUT_MINUTES, TimeUnit.MINUTES).readNeedleBlob(request)
-                    .getNeedleBlob().asReadOnlyByteBuffer();
-            RawRecord record = RawRecord.of(blob, volume.version(), bodyBytes, source, IndexEntry.offset(found.getValue()));
+                    .setVolumeId(volume.id().bits())
+                    .setOffset(IndexEntry.offset(found.getValue()))
+                    .setSize(bodyBytes)
+                    .build();
+            ByteBuffer blob = stub.withDeadlineAfter(RPC_TIMEOUT_MINUTES, TimeUnit.MINUTES)
+                    .readNeedleBlob(request)
+                    .getNeedleBlob()
+                    .asReadOnlyByteBuffer();
+            RawRecord record =
+                    RawRecord.of(blob, volume.version(), bodyBytes, source, IndexEntry.offset(found.getValue()));
             Optional<AppendResult> result = volume.records().restore(new NeedleKey(found.getKey()), record);
             boolean intact = result.isEmpty()
-                    || result.get() instanceof AppendResult.Stored || result.get() instanceof AppendResult.Unchanged;
+                    || result.get() instanceof AppendResult.Stored
+                    || result.get() instanceof AppendResult.Unchanged;
             if (intact) remaining.remove(found.getKey());
             else LOG.warn("{}: failed to replace a corrupt record: {}", volume, result.get());
         }
@@ -158,13 +175,20 @@ public final class RecordHealing implements AutoCloseable {
      */
     private static Map<Long, Long> find(VolumeServerBlockingStub stub, Volume volume, Set<Long> keys) {
         ReadVolumeFileStatusResponse status = stub.withDeadlineAfter(RPC_TIMEOUT_MINUTES, TimeUnit.MINUTES)
-                .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder().setVolumeId(volume.id().bits()).build());
+                .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder()
+                        .setVolumeId(volume.id().bits())
+                        .build());
         CopyFileRequest request = CopyFileRequest.newBuilder()
-                .setVolumeId(volume.id().bits()).setExt(".idx").setCollection(volume.collection().text())
-                .setCompactionRevision(status.getCompactionRevision()).setStopOffset(status.getIdxFileSize()).build();
+                .setVolumeId(volume.id().bits())
+                .setExt(".idx")
+                .setCollection(volume.collection().text())
+                .setCompactionRevision(status.getCompactionRevision())
+                .setStopOffset(status.getIdxFileSize())
+                .build();
         Map<Long, Long> entries = new HashMap<>();
         ByteString rest = ByteString.EMPTY;
-        Iterator<CopyFileResponse> pieces = stub.withDeadlineAfter(RPC_TIMEOUT_MINUTES, TimeUnit.MINUTES).copyFile(request);
+        Iterator<CopyFileResponse> pieces =
+                stub.withDeadlineAfter(RPC_TIMEOUT_MINUTES, TimeUnit.MINUTES).copyFile(request);
         while (pieces.hasNext()) {
             ByteString known = rest.concat(pieces.next().getFileContent());
             ByteBuffer rows = known.asReadOnlyByteBuffer();

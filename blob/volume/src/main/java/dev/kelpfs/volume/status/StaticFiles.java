@@ -24,8 +24,10 @@ public final class StaticFiles {
 
     public static void addTo(Routes.Builder routes) {
         new ResourceFile(ICON, "image/x-icon", MAX_AGE_SECONDS).addTo(routes, StaticFiles.class, "favicon.ico");
-        new ResourceFile(FOLDER + "favicon.ico", "image/x-icon", MAX_AGE_SECONDS).addTo(routes, StaticFiles.class, "favicon.ico");
-        new ResourceFile(FOLDER + "seaweed50x50.png", "image/png", MAX_AGE_SECONDS).addTo(routes, StaticFiles.class, "seaweed50x50.png");
+        new ResourceFile(FOLDER + "favicon.ico", "image/x-icon", MAX_AGE_SECONDS)
+                .addTo(routes, StaticFiles.class, "favicon.ico");
+        new ResourceFile(FOLDER + "seaweed50x50.png", "image/png", MAX_AGE_SECONDS)
+                .addTo(routes, StaticFiles.class, "seaweed50x50.png");
         routes.onPrefix(HttpMethod.GET, FOLDER, exchange -> {
             throw new HttpException(404, "404 page not found");
         });

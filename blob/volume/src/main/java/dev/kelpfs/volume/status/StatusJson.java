@@ -24,8 +24,15 @@ final class StatusJson {
     static String of(StoreReport store, String rejection) {
         return new JsonObject()
                 .put("Version", KelpVersion.full())
-                .raw("DiskStatuses", JsonText.array(store.directories().stream().map(StatusJson::disk).toList()))
-                .raw("Volumes", JsonText.arrayOrNull(store.volumes().stream().map(StatusJson::volume).toList()))
+                .raw(
+                        "DiskStatuses",
+                        JsonText.array(store.directories().stream()
+                                .map(StatusJson::disk)
+                                .toList()))
+                .raw(
+                        "Volumes",
+                        JsonText.arrayOrNull(
+                                store.volumes().stream().map(StatusJson::volume).toList()))
                 .putIfAny("RefusedMaster", rejection)
                 .toString();
     }
@@ -47,7 +54,10 @@ final class StatusJson {
                 .put("Id", volume.id().value())
                 .put("Size", volume.indexedBytes())
                 .raw("ReplicaPlacement", placement(volume.placement()))
-                .raw("Ttl", JsonObject.of(ttl -> ttl.put("Count", volume.ttl().count()).put("Unit", volume.ttl().unitCode())))
+                .raw(
+                        "Ttl",
+                        JsonObject.of(ttl -> ttl.put("Count", volume.ttl().count())
+                                .put("Unit", volume.ttl().unitCode())))
                 .put("DiskType", volume.diskType().tag())
                 .put("DiskId", volume.diskId())
                 .put("Collection", volume.collection().text())
@@ -63,8 +73,7 @@ final class StatusJson {
     }
 
     private static String placement(ReplicaPlacement placement) {
-        return JsonObject.of(digits -> digits
-                .putIfAny("node", placement.otherServers())
+        return JsonObject.of(digits -> digits.putIfAny("node", placement.otherServers())
                 .putIfAny("rack", placement.otherRacks())
                 .putIfAny("dc", placement.otherDataCenters()));
     }

@@ -19,19 +19,32 @@ final class StatusPage {
      */
     static Response of(StoreReport store, String master, String rejection) {
         HtmlPage page = new HtmlPage("Kelp volume server")
-                .paragraph("Version " + KelpVersion.full() + ", " + (master.isEmpty() ? "no master" : "master " + master))
+                .paragraph(
+                        "Version " + KelpVersion.full() + ", " + (master.isEmpty() ? "no master" : "master " + master))
                 .badParagraph(rejection.isEmpty() ? "" : "Master rejected: " + rejection)
                 .heading("Disks")
                 .table("Directory", "Type", "Volumes", "Max volumes", "Free bytes", "Notes");
         for (DirectoryReport directory : store.directories()) {
             String notes = (directory.low() ? "low on space; " : "") + String.join("; ", directory.rejected());
-            page.row(directory.path(), directory.diskType().readable(), directory.volumes(), directory.effectiveMaxVolumes(),
-                    directory.space().freeBytes(), notes);
+            page.row(
+                    directory.path(),
+                    directory.diskType().readable(),
+                    directory.volumes(),
+                    directory.effectiveMaxVolumes(),
+                    directory.space().freeBytes(),
+                    notes);
         }
         page.heading("Volumes").table("ID", "Collection", "Bytes", "Files", "Deleted", "Replication", "TTL", "State");
         for (VolumeReport volume : store.volumes()) {
-            page.row(volume.id(), volume.collection().text(), volume.datBytes(), volume.files(), volume.deleted(), volume.placement(),
-                    volume.ttl(), volume.readOnly() ? "read-only: " + volume.readOnlyReason() : "writable");
+            page.row(
+                    volume.id(),
+                    volume.collection().text(),
+                    volume.datBytes(),
+                    volume.files(),
+                    volume.deleted(),
+                    volume.placement(),
+                    volume.ttl(),
+                    volume.readOnly() ? "read-only: " + volume.readOnlyReason() : "writable");
         }
         return page.response();
     }

@@ -20,7 +20,11 @@ import java.util.function.Supplier;
  * @param hidden handles the page's path when the page is disabled
  */
 public record StatusRoutes(
-        Store store, Supplier<Optional<ServerAddress>> master, Supplier<String> rejection, BooleanSupplier leaving, BooleanSupplier page,
+        Store store,
+        Supplier<Optional<ServerAddress>> master,
+        Supplier<String> rejection,
+        BooleanSupplier leaving,
+        BooleanSupplier page,
         EventLoopHandler hidden) {
     private static final String STATUS = "/status";
     private static final String HEALTH = "/healthz";
@@ -40,8 +44,8 @@ public record StatusRoutes(
         }));
         EventLoopHandler health = exchange -> exchange.respond(Response.of(leaving.getAsBoolean() ? 503 : 200));
         routes.any(HEALTH, health).any(READINESS, health);
-        EventLoopHandler pageHandler = EventLoopHandler.blocking(request ->
-                StatusPage.of(store.report(), master.get().map(ServerAddress::toString).orElse(""), rejection.get()));
+        EventLoopHandler pageHandler = EventLoopHandler.blocking(request -> StatusPage.of(
+                store.report(), master.get().map(ServerAddress::toString).orElse(""), rejection.get()));
         routes.get(PAGE, exchange -> (page.getAsBoolean() ? pageHandler : hidden).handle(exchange));
     }
 }

@@ -54,12 +54,17 @@ class SavepointTest {
 
     private static void store(Disk disk, Path directory, VolumeId id, long... keys) throws IOException {
         disk.createDirectories(directory);
-        DataDirectoryOptions options = new DataDirectoryOptions(directory, DiskType.HDD, 3, new MinFreeSpace(0, 0), List.of());
+        DataDirectoryOptions options =
+                new DataDirectoryOptions(directory, DiskType.HDD, 3, new MinFreeSpace(0, 0), List.of());
         try (Store store = Store.open(StoreOptions.of(List.of(options)), environment(disk))) {
-            NewVolume spec = new NewVolume(id, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
+            NewVolume spec =
+                    new NewVolume(id, CollectionName.DEFAULT, ReplicaPlacement.SINGLE, Ttl.NONE, DiskType.HDD, 0);
             Volume volume = ((AllocateResult.Allocated) store.allocate(spec)).volume();
             for (long key : keys) {
-                volume.append(NeedleDraft.of(new NeedleKey(key), new Cookie(1)).data(ByteBuffer.wrap(new byte[] {(byte) key})).build(),
+                volume.append(
+                        NeedleDraft.of(new NeedleKey(key), new Cookie(1))
+                                .data(ByteBuffer.wrap(new byte[] {(byte) key}))
+                                .build(),
                         Durability.POWER_LOSS);
             }
         }
@@ -80,8 +85,9 @@ class SavepointTest {
 
     private static void with(Disk disk, BackupAction work) throws IOException {
         try (RpcChannels channels = new RpcChannels(server -> {
-            throw new IllegalStateException("unexpected RPC to " + server);
-        }); VolumeBackup backup = VolumeBackup.open(BACKUP, environment(disk), channels)) {
+                    throw new IllegalStateException("unexpected RPC to " + server);
+                });
+                VolumeBackup backup = VolumeBackup.open(BACKUP, environment(disk), channels)) {
             work.run(backup);
         }
     }
@@ -109,12 +115,16 @@ class SavepointTest {
             for (VolumeId id : List.of(CHANGED, REPLACED)) {
                 for (long key = 1; key <= 3; key++) {
                     boolean exists = backup.has(new FileId(id, new NeedleKey(key), new Cookie(1)));
-                    assertThat(exists).as("file " + key + " of volume " + id + " " + when).isEqualTo(key < 3);
+                    assertThat(exists)
+                            .as("file " + key + " of volume " + id + " " + when)
+                            .isEqualTo(key < 3);
                 }
             }
             assertThat(backup.rollBack(LABEL)).as("second rollback " + when).isFalse();
         });
-        assertThat(recovered.exists(BACKUP.resolve(Savepoint.DIRECTORY))).as(when).isFalse();
+        assertThat(recovered.exists(BACKUP.resolve(Savepoint.DIRECTORY)))
+                .as(when)
+                .isFalse();
     }
 
     /** Creates an identical disk on each call. */
@@ -132,7 +142,9 @@ class SavepointTest {
             assertRollsBack(crashing.afterProcessDeath(), "after process death in call " + call);
             SplittableRandom random = new SplittableRandom(call);
             for (int loss = 0; loss < POWER_LOSS_ROUNDS; loss++) {
-                assertRollsBack(crashing.afterPowerLoss(PowerLossChoices.random(random)), "after power loss " + loss + " in call " + call);
+                assertRollsBack(
+                        crashing.afterPowerLoss(PowerLossChoices.random(random)),
+                        "after power loss " + loss + " in call " + call);
             }
         }
     }
@@ -156,8 +168,10 @@ class SavepointTest {
         with(disk, VolumeBackup::releaseSavepoint);
         with(disk, backup -> {
             assertThat(backup.rollBack(LABEL)).isFalse();
-            assertThat(backup.has(new FileId(CHANGED, new NeedleKey(1), new Cookie(1)))).isFalse();
-            assertThat(backup.has(new FileId(CHANGED, new NeedleKey(2), new Cookie(1)))).isTrue();
+            assertThat(backup.has(new FileId(CHANGED, new NeedleKey(1), new Cookie(1))))
+                    .isFalse();
+            assertThat(backup.has(new FileId(CHANGED, new NeedleKey(2), new Cookie(1))))
+                    .isTrue();
         });
     }
 }

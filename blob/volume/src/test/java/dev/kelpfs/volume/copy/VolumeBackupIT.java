@@ -44,7 +44,8 @@ class VolumeBackupIT {
         Path backupDir = Files.createDirectory(directory.resolve("copies"));
         try (RunningServer server = RunningServer.start(Files.createDirectory(directory.resolve("data")))) {
             server.allocate(3);
-            for (int i = 1; i <= 4; i++) assertThat(server.put(path(i), content(i)).statusCode()).isEqualTo(201);
+            for (int i = 1; i <= 4; i++)
+                assertThat(server.put(path(i), content(i)).statusCode()).isEqualTo(201);
             VolumeBackup.Result first = update(server, backupDir);
             assertThat(first.complete()).isTrue();
             assertThat(first.files()).isEqualTo(4);
@@ -56,11 +57,20 @@ class VolumeBackupIT {
             assertThat(second.copiedBytes()).isBetween(5_000L, 5_200L);
             assertThat(second.files()).isEqualTo(4);
             assertThat(second.datBytes()).isEqualTo(first.datBytes() + second.copiedBytes());
-            assertThat(update(server, backupDir).copiedBytes()).as("no new data").isZero();
+            assertThat(update(server, backupDir).copiedBytes())
+                    .as("no new data")
+                    .isZero();
             assertServes(backupDir, 2, 5);
 
-            server.admin().vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder().setVolumeId(3).build()).forEachRemaining(_ -> { });
-            server.admin().vacuumVolumeCommit(VacuumVolumeCommitRequest.newBuilder().setVolumeId(3).build());
+            server.admin()
+                    .vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder()
+                            .setVolumeId(3)
+                            .build())
+                    .forEachRemaining(_ -> {});
+            server.admin()
+                    .vacuumVolumeCommit(VacuumVolumeCommitRequest.newBuilder()
+                            .setVolumeId(3)
+                            .build());
             server.put(path(6), content(6));
             VolumeBackup.Result third = update(server, backupDir);
             assertThat(third.complete()).isTrue();
@@ -78,8 +88,10 @@ class VolumeBackupIT {
                 RunningServer second = RunningServer.start(Files.createDirectory(directory.resolve("second")))) {
             first.allocate(3);
             second.allocate(3);
-            for (int i : List.of(2, 1, 3)) assertThat(second.put(path(i), content(i)).statusCode()).isEqualTo(201);
-            for (int i : List.of(1, 2, 3)) assertThat(first.put(path(i), content(i)).statusCode()).isEqualTo(201);
+            for (int i : List.of(2, 1, 3))
+                assertThat(second.put(path(i), content(i)).statusCode()).isEqualTo(201);
+            for (int i : List.of(1, 2, 3))
+                assertThat(first.put(path(i), content(i)).statusCode()).isEqualTo(201);
             update(first, backupDir);
             second.put(path(4), content(4));
             second.delete(path(1));
@@ -102,7 +114,9 @@ class VolumeBackupIT {
                 second.put(path(i), content(i));
             }
             assertThat(isOn(first, backupDir)).isTrue();
-            assertThat(isOn(second, backupDir)).as("longer, but contains different files").isFalse();
+            assertThat(isOn(second, backupDir))
+                    .as("longer, but contains different files")
+                    .isFalse();
         }
     }
 
@@ -112,7 +126,7 @@ class VolumeBackupIT {
     }
 
     private static VolumeBackup.Result update(RunningServer server, Path backupDir) throws IOException {
-        return with(backupDir, backup -> backup.update(VOLUME, server.address(), (_, _) -> { }));
+        return with(backupDir, backup -> backup.update(VOLUME, server.address(), (_, _) -> {}));
     }
 
     private static boolean isOn(RunningServer server, Path backupDir) throws IOException {
@@ -120,10 +134,12 @@ class VolumeBackupIT {
     }
 
     private static <T> T with(Path backupDir, BackupAction<T> work) throws IOException {
-        StoreEnvironment environment =
-                new StoreEnvironment(RealDisk.create(), InstantSource.system(), Ticker.system(), new SplittableRandom(1));
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime); VolumeBackup backup = VolumeBackup.open(backupDir, environment, channels)) {
+        StoreEnvironment environment = new StoreEnvironment(
+                RealDisk.create(), InstantSource.system(), Ticker.system(), new SplittableRandom(1));
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                RpcRuntime runtime = RpcRuntime.start(1, threads);
+                RpcChannels channels = new RpcChannels(runtime);
+                VolumeBackup backup = VolumeBackup.open(backupDir, environment, channels)) {
             return work.run(backup);
         }
     }
@@ -132,7 +148,8 @@ class VolumeBackupIT {
     private static void assertServes(Path backupDir, int from, int to) throws Exception {
         try (RunningServer restored = RunningServer.start(backupDir)) {
             assertThat(restored.get(path(1)).statusCode()).isEqualTo(404);
-            for (int i = from; i <= to; i++) assertThat(restored.get(path(i)).body()).as(path(i)).isEqualTo(content(i));
+            for (int i = from; i <= to; i++)
+                assertThat(restored.get(path(i)).body()).as(path(i)).isEqualTo(content(i));
         }
     }
 }

@@ -62,6 +62,7 @@ class VolumeCopyIT {
     private static final String DELETED = "/3,02637037d6";
     /** Marks a request as a replica write, so that the server applies it locally without replicating it. */
     private static final String REPLICATE = "?type=replicate";
+
     private static final byte[] SMALL = "hello".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] LARGE = new Seed(5).bytes(3 << 20);
 
@@ -97,12 +98,16 @@ class VolumeCopyIT {
         assertThat(copied).isEqualTo(original);
         assertThat(Arrays.equals(target.get(KEPT).body(), LARGE)).isTrue();
         for (String file : List.of("3.dat", "3.idx", "3.vif")) {
-            assertThat(Files.mismatch(sourceData.resolve(file), targetData.resolve(file))).as(file).isEqualTo(-1);
+            assertThat(Files.mismatch(sourceData.resolve(file), targetData.resolve(file)))
+                    .as(file)
+                    .isEqualTo(-1);
         }
         assertThat(target.get(DELETED).statusCode()).isEqualTo(404);
         assertThat(end.getLastAppendAtNs()).isPositive();
         assertThat(sync(target)).isEqualTo(sync(source));
-        assertThat(names()).containsExactlyInAnyOrder("3.dat", "3.idx", "3.vif", "vol_dir.uuid", ".kelp-volume.lock", ".kelp-incoming");
+        assertThat(names())
+                .containsExactlyInAnyOrder(
+                        "3.dat", "3.idx", "3.vif", "vol_dir.uuid", ".kelp-volume.lock", ".kelp-incoming");
     }
 
     @Test
@@ -117,7 +122,8 @@ class VolumeCopyIT {
     @Test
     void failedCopyKeepsOldReplica() throws Exception {
         copy(3);
-        source.admin().volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(3).build());
+        source.admin()
+                .volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(3).build());
         assertThatThrownBy(() -> copy(3)).hasMessageContaining("not found volume id 3");
         assertThatThrownBy(() -> copy(4)).hasMessageContaining("not found volume id 4");
         assertThat(Arrays.equals(target.get(KEPT).body(), LARGE)).isTrue();
@@ -127,18 +133,27 @@ class VolumeCopyIT {
     /** Otherwise it would look like a normal replica but lack the files written since the copy started. */
     @Test
     void copyCancelledAtLastStepIsNotServed(TestDirectory directory) throws Exception {
-        StoreEnvironment environment =
-                new StoreEnvironment(RealDisk.create(), InstantSource.system(), Ticker.system(), new SplittableRandom(1));
+        StoreEnvironment environment = new StoreEnvironment(
+                RealDisk.create(), InstantSource.system(), Ticker.system(), new SplittableRandom(1));
         Path data = Files.createDirectory(directory.resolve("store"));
-        Store store = Store.openUnlogged(StoreOptions.of(List.of(
-                new DataDirectoryOptions(data, DiskType.HDD, 1, new MinFreeSpace(0, 0), List.of()))), environment);
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime runtime = RpcRuntime.start(1, threads);
+        Store store = Store.openUnlogged(
+                StoreOptions.of(
+                        List.of(new DataDirectoryOptions(data, DiskType.HDD, 1, new MinFreeSpace(0, 0), List.of()))),
+                environment);
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime)) {
             VolumeId id = new VolumeId(3);
             VolumeCopier copier = new VolumeCopier(
-                    store, channels, new FileFetcher(environment.disk(), channels, environment.ticker()), environment.ticker());
-            assertThatThrownBy(() -> copier.copy(new VolumeCopier.CopyParameters(id, source.address(), Optional.empty(), 0), _ -> { },
-                    () -> store.volume(id).isPresent())).hasMessageContaining("was cancelled");
+                    store,
+                    channels,
+                    new FileFetcher(environment.disk(), channels, environment.ticker()),
+                    environment.ticker());
+            assertThatThrownBy(() -> copier.copy(
+                            new VolumeCopier.CopyParameters(id, source.address(), Optional.empty(), 0),
+                            _ -> {},
+                            () -> store.volume(id).isPresent()))
+                    .hasMessageContaining("was cancelled");
             assertThat(store.volume(id)).isEmpty();
             assertThat(data.resolve("3.dat")).doesNotExist();
         } finally {
@@ -150,32 +165,56 @@ class VolumeCopyIT {
     void copiesGoToTheRequestedDiskType() {
         VolumeCopyRequest fast = request(3).toBuilder().setDiskType("ssd").build();
         assertThatThrownBy(() -> Lists.newArrayList(target.admin().volumeCopy(fast)))
-                .hasMessageContaining("no space left for disk type ssd").hasMessageContaining("has disk type hdd");
+                .hasMessageContaining("no space left for disk type ssd")
+                .hasMessageContaining("has disk type hdd");
     }
 
     @Test
     void copyFileStreamsRawFiles() throws Exception {
         CopyFileRequest whole = CopyFileRequest.newBuilder()
-                .setVolumeId(3).setExt(".dat").setCompactionRevision(ANY_REVISION).setStopOffset(Long.MAX_VALUE).build();
+                .setVolumeId(3)
+                .setExt(".dat")
+                .setCompactionRevision(ANY_REVISION)
+                .setStopOffset(Long.MAX_VALUE)
+                .build();
         List<CopyFileResponse> pieces = Lists.newArrayList(source.admin().copyFile(whole));
         assertThat(pieces.getFirst().getModifiedTsNs()).isPositive();
         assertThat(pieces).hasSizeGreaterThan(2);
         assertThat(pieces.subList(1, pieces.size())).allMatch(piece -> piece.getModifiedTsNs() == 0);
-        assertThat(pieces.stream().mapToInt(piece -> piece.getFileContent().size()).sum()).isEqualTo((int) status(source).getDatFileSize());
+        assertThat(pieces.stream()
+                        .mapToInt(piece -> piece.getFileContent().size())
+                        .sum())
+                .isEqualTo((int) status(source).getDatFileSize());
 
-        List<CopyFileResponse> none = Lists.newArrayList(source.admin().copyFile(whole.toBuilder().setStopOffset(0).build()));
-        assertThat(none).hasSize(1).allMatch(piece -> piece.getModifiedTsNs() > 0 && piece.getFileContent().isEmpty());
+        List<CopyFileResponse> none = Lists.newArrayList(
+                source.admin().copyFile(whole.toBuilder().setStopOffset(0).build()));
+        assertThat(none)
+                .hasSize(1)
+                .allMatch(piece ->
+                        piece.getModifiedTsNs() > 0 && piece.getFileContent().isEmpty());
 
-        assertThatThrownBy(() -> Lists.newArrayList(source.admin().copyFile(whole.toBuilder().setCompactionRevision(7).build())))
+        assertThatThrownBy(() -> Lists.newArrayList(source.admin()
+                        .copyFile(whole.toBuilder().setCompactionRevision(7).build())))
                 .hasMessageContaining("is compacted");
         CopyFileRequest missing = whole.toBuilder().setExt(".nothing").build();
-        assertThatThrownBy(() -> Lists.newArrayList(source.admin().copyFile(missing))).hasMessageContaining("3.nothing");
-        assertThat(source.admin().copyFile(missing.toBuilder().setIgnoreSourceFileNotFound(true).build()).hasNext()).isFalse();
-        assertThat(source.admin().copyFile(missing.toBuilder().setStopOffset(0).build()).hasNext()).isFalse();
-        assertThatThrownBy(() -> Lists.newArrayList(source.admin().copyFile(missing.toBuilder().setIsEcVolume(true).build())))
+        assertThatThrownBy(() -> Lists.newArrayList(source.admin().copyFile(missing)))
+                .hasMessageContaining("3.nothing");
+        assertThat(source.admin()
+                        .copyFile(missing.toBuilder()
+                                .setIgnoreSourceFileNotFound(true)
+                                .build())
+                        .hasNext())
+                .isFalse();
+        assertThat(source.admin()
+                        .copyFile(missing.toBuilder().setStopOffset(0).build())
+                        .hasNext())
+                .isFalse();
+        assertThatThrownBy(() -> Lists.newArrayList(source.admin()
+                        .copyFile(missing.toBuilder().setIsEcVolume(true).build())))
                 .hasMessageContaining("not found ec volume id 3");
         for (String bad : List.of("", "dat", ".da/t", "./../x")) {
-            assertThatThrownBy(() -> Lists.newArrayList(source.admin().copyFile(whole.toBuilder().setExt(bad).build())))
+            assertThatThrownBy(() -> Lists.newArrayList(source.admin()
+                            .copyFile(whole.toBuilder().setExt(bad).build())))
                     .hasMessageContaining("extension");
         }
     }
@@ -195,50 +234,82 @@ class VolumeCopyIT {
         assertThat(digest(target)).isEqualTo(digest(source));
         long bytes = sync(target).getTailOffset();
         tail(copied);
-        assertThat(sync(target).getTailOffset()).as("replaying the same changes is a no-op").isEqualTo(bytes);
+        assertThat(sync(target).getTailOffset())
+                .as("replaying the same changes is a no-op")
+                .isEqualTo(bytes);
 
         put(target, "/3,08637037d6", SMALL);
         assertThat(digest(target)).isNotEqualTo(digest(source));
         VolumeTailReceiverRequest unknown = VolumeTailReceiverRequest.newBuilder()
-                .setVolumeId(9).setSourceVolumeServer(source.address().withBothPorts()).build();
-        assertThatThrownBy(() -> target.admin().volumeTailReceiver(unknown)).hasMessageContaining("receiver not found volume 9");
+                .setVolumeId(9)
+                .setSourceVolumeServer(source.address().withBothPorts())
+                .build();
+        assertThatThrownBy(() -> target.admin().volumeTailReceiver(unknown))
+                .hasMessageContaining("receiver not found volume 9");
     }
 
     @Test
     void incrementalCopyStreamsChangesSinceTimestamp() {
-        VolumeIncrementalCopyRequest all = VolumeIncrementalCopyRequest.newBuilder().setVolumeId(3).build();
+        VolumeIncrementalCopyRequest all =
+                VolumeIncrementalCopyRequest.newBuilder().setVolumeId(3).build();
         int bytes = Lists.newArrayList(source.admin().volumeIncrementalCopy(all)).stream()
-                .mapToInt(piece -> piece.getFileContent().size()).sum();
+                .mapToInt(piece -> piece.getFileContent().size())
+                .sum();
         assertThat(bytes).isEqualTo((int) sync(source).getTailOffset() - 8);
-        assertThat(source.admin().volumeIncrementalCopy(all.toBuilder().setSinceNs(Long.MAX_VALUE).build()).hasNext()).isFalse();
+        assertThat(source.admin()
+                        .volumeIncrementalCopy(
+                                all.toBuilder().setSinceNs(Long.MAX_VALUE).build())
+                        .hasNext())
+                .isFalse();
     }
 
     @Test
     void receivedFilesAppearWhenComplete() throws Exception {
-        ReceiveFileInfo info = ReceiveFileInfo.newBuilder().setVolumeId(3).setExt(".sent").build();
+        ReceiveFileInfo info =
+                ReceiveFileInfo.newBuilder().setVolumeId(3).setExt(".sent").build();
         assertThat(source.sendFile(info, LARGE).getBytesWritten()).isEqualTo(LARGE.length);
         assertThat(Files.readAllBytes(sourceData.resolve("3.sent"))).isEqualTo(LARGE);
-        ReceiveFileInfo shard = ReceiveFileInfo.newBuilder().setVolumeId(8).setExt(".ec05").setIsEcVolume(true).build();
+        ReceiveFileInfo shard = ReceiveFileInfo.newBuilder()
+                .setVolumeId(8)
+                .setExt(".ec05")
+                .setIsEcVolume(true)
+                .build();
         assertThat(source.sendFile(shard, SMALL).getError()).isEmpty();
         assertThat(sourceData.resolve("8.ec05")).hasBinaryContent(SMALL);
 
-        assertThat(source.sendFile(info.toBuilder().setExt(".dat").build(), SMALL).getError()).contains("mounted");
-        assertThat(source.sendFile(info.toBuilder().setExt("/../x").build(), SMALL).getError()).contains("extension");
-        assertThat(source.sendFile(info.toBuilder().setVolumeId(9).build(), SMALL).getError()).contains("not found volume id 9");
-        assertThat(source.sendFile(shard.toBuilder().setDiskId(99).build(), SMALL).getError()).contains("invalid disk_id");
+        assertThat(source.sendFile(info.toBuilder().setExt(".dat").build(), SMALL)
+                        .getError())
+                .contains("mounted");
+        assertThat(source.sendFile(info.toBuilder().setExt("/../x").build(), SMALL)
+                        .getError())
+                .contains("extension");
+        assertThat(source.sendFile(info.toBuilder().setVolumeId(9).build(), SMALL)
+                        .getError())
+                .contains("not found volume id 9");
+        assertThat(source.sendFile(shard.toBuilder().setDiskId(99).build(), SMALL)
+                        .getError())
+                .contains("invalid disk_id");
         assertThat(source.get(KEPT).statusCode()).as("the volume is unchanged").isEqualTo(200);
     }
 
     /** Mimics a client that has decoded a volume from its shards on the client side. */
     @Test
     void servesStagedVolumeOnceComplete() throws Exception {
-        VolumeEcShardsToVolumeRequest complete =
-                VolumeEcShardsToVolumeRequest.newBuilder().setVolumeId(3).setFromStaged(true).setDiskType("hdd").build();
-        assertThatThrownBy(() -> target.admin().volumeEcShardsToVolume(complete)).hasMessageContaining("no files of volume 3 have been uploaded");
+        VolumeEcShardsToVolumeRequest complete = VolumeEcShardsToVolumeRequest.newBuilder()
+                .setVolumeId(3)
+                .setFromStaged(true)
+                .setDiskType("hdd")
+                .build();
+        assertThatThrownBy(() -> target.admin().volumeEcShardsToVolume(complete))
+                .hasMessageContaining("no files of volume 3 have been uploaded");
         for (String suffix : List.of(".vif", ".idx", ".dat")) {
             byte[] content = Files.readAllBytes(sourceData.resolve("3" + suffix));
             ReceiveFileInfo info = ReceiveFileInfo.newBuilder()
-                    .setVolumeId(3).setExt(suffix).setDiskType("hdd").setFileSize(content.length).build();
+                    .setVolumeId(3)
+                    .setExt(suffix)
+                    .setDiskType("hdd")
+                    .setFileSize(content.length)
+                    .build();
             assertThat(target.get(KEPT).statusCode()).isNotEqualTo(200);
             assertThat(target.sendFile(info, content).getError()).isEmpty();
         }
@@ -251,9 +322,12 @@ class VolumeCopyIT {
     /** Replays the calls of SeaweedFS's volume.move and checks the responses that it expects. */
     @Test
     void supportsSeaweedShellVolumeMove() throws Exception {
-        VolumeStatusRequest statusRequest = VolumeStatusRequest.newBuilder().setVolumeId(3).build();
+        VolumeStatusRequest statusRequest =
+                VolumeStatusRequest.newBuilder().setVolumeId(3).build();
         assertThat(source.admin().volumeStatus(statusRequest).getIsReadOnly()).isFalse();
-        source.admin().volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
+        source.admin()
+                .volumeMarkReadonly(
+                        VolumeMarkReadonlyRequest.newBuilder().setVolumeId(3).build());
         assertThatThrownBy(() -> status(target)).hasMessageContaining("not found volume id 3");
         tail(copy(3).getLastAppendAtNs());
         ReadVolumeFileStatusResponse sourceStatus = status(source);
@@ -261,16 +335,27 @@ class VolumeCopyIT {
         assertThat(targetStatus.getDatFileSize()).isGreaterThanOrEqualTo(sourceStatus.getDatFileSize());
         assertThat(targetStatus.getIdxFileSize()).isGreaterThanOrEqualTo(sourceStatus.getIdxFileSize());
         assertThat(targetStatus.getFileCount()).isGreaterThanOrEqualTo(sourceStatus.getFileCount());
-        source.admin().volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(3).setKeepRemoteData(true).build());
+        source.admin()
+                .volumeDelete(VolumeDeleteRequest.newBuilder()
+                        .setVolumeId(3)
+                        .setKeepRemoteData(true)
+                        .build());
 
-        assertThat(target.admin().volumeStatus(statusRequest).getIsReadOnly()).as("the read-only flag is not copied").isFalse();
+        assertThat(target.admin().volumeStatus(statusRequest).getIsReadOnly())
+                .as("the read-only flag is not copied")
+                .isFalse();
         put(target, "/3,09637037d6", SMALL);
         assertThat(Arrays.equals(target.get(KEPT).body(), LARGE)).isTrue();
     }
 
     private void tail(long since) {
-        target.admin().volumeTailReceiver(VolumeTailReceiverRequest.newBuilder().setVolumeId(3).setSinceNs(since)
-                .setSourceVolumeServer(source.address().withBothPorts()).setIdleTimeoutSeconds(1).build());
+        target.admin()
+                .volumeTailReceiver(VolumeTailReceiverRequest.newBuilder()
+                        .setVolumeId(3)
+                        .setSinceNs(since)
+                        .setSourceVolumeServer(source.address().withBothPorts())
+                        .setIdleTimeoutSeconds(1)
+                        .build());
     }
 
     private static VolumeDigest digest(RunningServer server) {
@@ -287,15 +372,22 @@ class VolumeCopyIT {
     }
 
     private VolumeCopyRequest request(int volume) {
-        return VolumeCopyRequest.newBuilder().setVolumeId(volume).setSourceDataNode(source.address().withBothPorts()).build();
+        return VolumeCopyRequest.newBuilder()
+                .setVolumeId(volume)
+                .setSourceDataNode(source.address().withBothPorts())
+                .build();
     }
 
     private static ReadVolumeFileStatusResponse status(RunningServer server) {
-        return server.admin().readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder().setVolumeId(3).build());
+        return server.admin()
+                .readVolumeFileStatus(
+                        ReadVolumeFileStatusRequest.newBuilder().setVolumeId(3).build());
     }
 
     private static VolumeSyncStatusResponse sync(RunningServer server) {
-        return server.admin().volumeSyncStatus(VolumeSyncStatusRequest.newBuilder().setVolumeId(3).build());
+        return server.admin()
+                .volumeSyncStatus(
+                        VolumeSyncStatusRequest.newBuilder().setVolumeId(3).build());
     }
 
     private List<String> names() throws IOException {

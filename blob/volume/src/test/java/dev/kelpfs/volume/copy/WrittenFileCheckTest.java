@@ -36,12 +36,14 @@ class WrittenFileCheckTest {
         try (DiskFile file = new FileWithFailingSync(new MemoryDisk().open(Path.of("/copy"), Open.CREATE_NEW));
                 WrittenFileCheck check = new WrittenFileCheck(file, () -> false)) {
             assertThatThrownBy(() -> {
-                for (int i = 0; i < PIECES; i++) {
-                    file.write(ByteBuffer.wrap(PIECE), (long) i * PIECE.length);
-                    check.written((long) (i + 1) * PIECE.length);
-                }
-                check.finish((long) PIECES * PIECE.length);
-            }).isInstanceOf(IOException.class).hasMessage("broken disk");
+                        for (int i = 0; i < PIECES; i++) {
+                            file.write(ByteBuffer.wrap(PIECE), (long) i * PIECE.length);
+                            check.written((long) (i + 1) * PIECE.length);
+                        }
+                        check.finish((long) PIECES * PIECE.length);
+                    })
+                    .isInstanceOf(IOException.class)
+                    .hasMessage("broken disk");
         }
     }
 

@@ -25,9 +25,9 @@ import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeContext;
 import dev.kelpfs.storage.volume.VolumeOpener;
-import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.volume.RunningServer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -57,18 +57,23 @@ class EcDeletionsIT {
      */
     @Test
     void holdersAreLookedUpAfterTheDeletionIsInTheJournal() throws Exception {
-        try (EcStore store = storeWithOneFile(); RpcChannels channels = new RpcChannels(EcDeletionsIT::noOtherServer)) {
+        try (EcStore store = storeWithOneFile();
+                RpcChannels channels = new RpcChannels(EcDeletionsIT::noOtherServer)) {
             EcVolume volume = store.volume(NAME.id()).orElseThrow();
             List<Integer> deletedAtLookups = new ArrayList<>();
-            ShardLocations locations = new ShardLocations(_ -> {
-                deletedAtLookups.add(volume.deletedFiles());
-                return Optional.of(Map.of(0, List.of(SELF)));
-            }, () -> 0);
+            ShardLocations locations = new ShardLocations(
+                    _ -> {
+                        deletedAtLookups.add(volume.deletedFiles());
+                        return Optional.of(Map.of(0, List.of(SELF)));
+                    },
+                    () -> 0);
             locations.holders(NAME.id());
 
             new EcDeletions(new ShardCalls(channels), locations, _ -> false, SELF::http).delete(volume, KEY);
 
-            assertThat(deletedAtLookups).as("deleted file count at the read's lookup and at the deletion's lookup").containsExactly(0, 1);
+            assertThat(deletedAtLookups)
+                    .as("deleted file count at the read's lookup and at the deletion's lookup")
+                    .containsExactly(0, 1);
         }
     }
 
@@ -78,15 +83,19 @@ class EcDeletionsIT {
      */
     @Test
     void unreachableHolderDoesNotAbortOtherCalls(TestDirectory directory) throws Exception {
-        try (EcStore store = storeWithOneFile(); PortPair unused = PortPair.reserve();
+        try (EcStore store = storeWithOneFile();
+                PortPair unused = PortPair.reserve();
                 RunningServer live = RunningServer.start(Files.createDirectory(directory.resolve("living")));
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime runtime = RpcRuntime.start(1, threads);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime)) {
             ServerAddress dead = new ServerAddress("127.0.0.1", unused.http(), unused.grpc());
-            ShardLocations locations = new ShardLocations(_ -> Optional.of(Map.of(0, List.of(SELF, dead, live.address()))), () -> 0);
+            ShardLocations locations =
+                    new ShardLocations(_ -> Optional.of(Map.of(0, List.of(SELF, dead, live.address()))), () -> 0);
             EcDeletions deletions = new EcDeletions(new ShardCalls(channels), locations, _ -> false, SELF::http);
 
-            assertThatNoException().isThrownBy(() -> deletions.delete(store.volume(NAME.id()).orElseThrow(), KEY));
+            assertThatNoException()
+                    .isThrownBy(() -> deletions.delete(store.volume(NAME.id()).orElseThrow(), KEY));
         }
     }
 
@@ -101,10 +110,16 @@ class EcDeletionsIT {
         Path data = Path.of("/data");
         disk.createDirectories(data);
         VolumeContext context = new VolumeContext(disk, clock, Runnable::run, random);
-        Volume plain = VolumeOpener.create(context, new VolumeFiles(NAME, data, data), ReplicaPlacement.SINGLE, Ttl.NONE, 0);
-        plain.append(NeedleDraft.of(new NeedleKey(KEY), new Cookie(7)).data(ByteBuffer.allocate(10)).build(), Durability.PROCESS_DEATH);
+        Volume plain =
+                VolumeOpener.create(context, new VolumeFiles(NAME, data, data), ReplicaPlacement.SINGLE, Ttl.NONE, 0);
+        plain.append(
+                NeedleDraft.of(new NeedleKey(KEY), new Cookie(7))
+                        .data(ByteBuffer.allocate(10))
+                        .build(),
+                Durability.PROCESS_DEATH);
         plain.markReadOnly(false, true);
-        EcStore store = new EcStore(new EcEnvironment(disk, clock, random, new BlockSizes(4096, 512)),
+        EcStore store = new EcStore(
+                new EcEnvironment(disk, clock, random, new BlockSizes(4096, 512)),
                 List.of(new EcDirectory(0, data, data, DiskType.HDD, context)));
         store.encode(plain, ShardRatio.DEFAULT, () -> false);
         plain.unmount(true);

@@ -31,11 +31,16 @@ class FileErrorsTest {
 
     @BeforeEach
     void start() throws IOException {
-        Routes routes = Routes.builder().fallback(EventLoopHandler.blocking(request -> {
-            throw new HttpException(Integer.parseInt(request.path().substring(1)), "why");
-        })).build();
-        server = HttpServer.start(runtime, HttpServerOptions.on(
-                List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))).withErrors(new FileErrors()), routes);
+        Routes routes = Routes.builder()
+                .fallback(EventLoopHandler.blocking(request -> {
+                    throw new HttpException(Integer.parseInt(request.path().substring(1)), "why");
+                }))
+                .build();
+        server = HttpServer.start(
+                runtime,
+                HttpServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
+                        .withErrors(new FileErrors()),
+                routes);
     }
 
     @AfterEach
@@ -63,7 +68,10 @@ class FileErrorsTest {
 
     private HttpResponse<String> respond(String method, int status) throws IOException, InterruptedException {
         URI uri = URI.create("http://127.0.0.1:" + server.port() + "/" + status);
-        return client.send(HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.noBody()).build(),
+        return client.send(
+                HttpRequest.newBuilder(uri)
+                        .method(method, HttpRequest.BodyPublishers.noBody())
+                        .build(),
                 BodyHandlers.ofString());
     }
 }

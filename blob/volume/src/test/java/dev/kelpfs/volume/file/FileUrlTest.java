@@ -10,17 +10,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FileUrlTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '|', emptyValue = "", value = {
-        "/3,01637037d6           | 3,01637037d6 | ''    | ''",
-        "/3,01637037d6.jpg       | 3,01637037d6 | .jpg  | ''",
-        "/3/01637037d6           | 3,01637037d6 | ''    | ''",
-        "/3/01637037d6.jpg       | 3,01637037d6 | .jpg  | ''",
-        "/3/01637037d6/a.b.png   | 3,01637037d6 | .png  | a.b.png",
-        "/3/01637037d6/          | 3,01637037d6 | ''    | ''",
-        "/3/01637037d6/plain     | 3,01637037d6 | ''    | plain",
-        "/3,01637037d6_2         | 3,03637037d6 | ''    | ''",
-        "/4294967299,01637037d6  | 3,01637037d6 | ''    | ''",
-    })
+    @CsvSource(
+            delimiter = '|',
+            emptyValue = "",
+            value = {
+                "/3,01637037d6           | 3,01637037d6 | ''    | ''",
+                "/3,01637037d6.jpg       | 3,01637037d6 | .jpg  | ''",
+                "/3/01637037d6           | 3,01637037d6 | ''    | ''",
+                "/3/01637037d6.jpg       | 3,01637037d6 | .jpg  | ''",
+                "/3/01637037d6/a.b.png   | 3,01637037d6 | .png  | a.b.png",
+                "/3/01637037d6/          | 3,01637037d6 | ''    | ''",
+                "/3/01637037d6/plain     | 3,01637037d6 | ''    | plain",
+                "/3,01637037d6_2         | 3,03637037d6 | ''    | ''",
+                "/4294967299,01637037d6  | 3,01637037d6 | ''    | ''",
+            })
     void parsesAllUrlForms(String path, String id, String extension, String name) {
         FileUrl url = FileUrl.of(path);
 
@@ -30,11 +33,28 @@ class FileUrlTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "/", "/3", "/3,", "/,01637037d6", "/x,01637037d6", "/3,0163703", "/3,+1637037d6", "/3,01637037dg", "/3,01637037d6_x",
-        "/3,ffffffffffffffff637037d6_1", "/a.b,c", "/3/01637037d6.jpg/name", "/3/4/5/6", "/3/4/5,01637037d6/7", "/favicon.ico",
-        "/3,01637037d6.a,b", "/3,", "/-3,01637037d6", "/ 3,01637037d6"
-    })
+    @ValueSource(
+            strings = {
+                "/",
+                "/3",
+                "/3,",
+                "/,01637037d6",
+                "/x,01637037d6",
+                "/3,0163703",
+                "/3,+1637037d6",
+                "/3,01637037dg",
+                "/3,01637037d6_x",
+                "/3,ffffffffffffffff637037d6_1",
+                "/a.b,c",
+                "/3/01637037d6.jpg/name",
+                "/3/4/5/6",
+                "/3/4/5,01637037d6/7",
+                "/favicon.ico",
+                "/3,01637037d6.a,b",
+                "/3,",
+                "/-3,01637037d6",
+                "/ 3,01637037d6"
+            })
     void rejectsInvalidIds(String path) {
         assertThatThrownBy(() -> FileUrl.of(path).id()).isInstanceOf(IllegalArgumentException.class);
     }

@@ -25,9 +25,11 @@ class UploadQueryTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "-5", "x", "1.5", "1099511627776"})
     void rejectsInvalidTimestampExceptForReplicaWrites(String ts) {
-        assertThatThrownBy(() -> UploadQuery.of(name -> name.equals("ts") ? ts : "", NOW)).isInstanceOf(HttpException.class)
+        assertThatThrownBy(() -> UploadQuery.of(name -> name.equals("ts") ? ts : "", NOW))
+                .isInstanceOf(HttpException.class)
                 .hasMessageContaining(ts);
-        UploadQuery query = UploadQuery.of(name -> Map.of("ts", ts, "type", "replicate").getOrDefault(name, ""), NOW);
+        UploadQuery query =
+                UploadQuery.of(name -> Map.of("ts", ts, "type", "replicate").getOrDefault(name, ""), NOW);
         assertThat(query.modifiedEpochSeconds()).isEqualTo(NOW.getEpochSecond());
     }
 }

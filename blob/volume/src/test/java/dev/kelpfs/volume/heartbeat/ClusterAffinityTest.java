@@ -24,7 +24,8 @@ class ClusterAffinityTest {
                 .contains("master m9:9333 leads cluster b", "belongs to cluster a", "30 s", FILE);
         assertThat(affinity.decide(LEADER, "b", true, FILE, 100 + TIMEOUT)).isEqualTo(new Verdict.Follow());
         ClusterAffinity refreshed = affinity.masterResponded("a", 100 + TIMEOUT);
-        assertThat(rejectionReason(refreshed.decide(LEADER, "b", true, FILE, 100 + TIMEOUT))).contains("30 s");
+        assertThat(rejectionReason(refreshed.decide(LEADER, "b", true, FILE, 100 + TIMEOUT)))
+                .contains("30 s");
         assertThat(refreshed.decide(LEADER, "b", true, FILE, 100 + 2 * TIMEOUT)).isEqualTo(new Verdict.Follow());
     }
 

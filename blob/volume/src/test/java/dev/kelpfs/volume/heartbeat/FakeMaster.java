@@ -53,10 +53,12 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
      */
     private volatile @Nullable LeaderView view;
 
-    private FakeMaster(RpcRuntime runtime, int port, Function<Heartbeat, List<HeartbeatResponse>> responder) throws IOException {
+    private FakeMaster(RpcRuntime runtime, int port, Function<Heartbeat, List<HeartbeatResponse>> responder)
+            throws IOException {
         this.responder = responder;
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        server = RpcServer.start(runtime, RpcServerOptions.on(List.of(address)), List.of(this, new Masters()), () -> "id");
+        server = RpcServer.start(
+                runtime, RpcServerOptions.on(List.of(address)), List.of(this, new Masters()), () -> "id");
     }
 
     /**
@@ -72,7 +74,9 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
     /** Returns a responder that accepts every server and reports the given volume size limit. */
     public static Function<Heartbeat, List<HeartbeatResponse>> accepting(long volumeSizeLimit) {
         HeartbeatResponse response = HeartbeatResponse.newBuilder()
-                .setVolumeSizeLimit(volumeSizeLimit).setVolumeDigestSupported(true).build();
+                .setVolumeSizeLimit(volumeSizeLimit)
+                .setVolumeDigestSupported(true)
+                .build();
         return beat -> beat.getIp().isEmpty() || !beat.hasVolumeDigest() ? List.of() : List.of(response);
     }
 
@@ -82,8 +86,13 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
      * @return this
      */
     public FakeMaster advertise(String cluster, ServerAddress leader, ServerAddress self) {
-        view = LeaderView.newBuilder().setClusterId(cluster).setTerm(1).setLeader(leader.withBothPorts())
-                .setSelf(self.withBothPorts()).addMembers(self.withBothPorts()).build();
+        view = LeaderView.newBuilder()
+                .setClusterId(cluster)
+                .setTerm(1)
+                .setLeader(leader.withBothPorts())
+                .setSelf(self.withBothPorts())
+                .addMembers(self.withBothPorts())
+                .build();
         publishView();
         return this;
     }
@@ -175,8 +184,8 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
 
     @Override
     public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> out) {
-        LookupVolumeResponse.VolumeIdLocation.Builder found = LookupVolumeResponse.VolumeIdLocation.newBuilder()
-                .setVolumeOrFileId(request.getVolumeOrFileIds(0));
+        LookupVolumeResponse.VolumeIdLocation.Builder found =
+                LookupVolumeResponse.VolumeIdLocation.newBuilder().setVolumeOrFileId(request.getVolumeOrFileIds(0));
         holders.forEach(url -> found.addLocations(Location.newBuilder().setUrl(url)));
         out.onNext(LookupVolumeResponse.newBuilder().addVolumeIdLocations(found).build());
         out.onCompleted();
@@ -207,7 +216,8 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
     public void close() {
         StreamObserver<HeartbeatResponse> open = stream.getAndSet(null);
         if (open != null && !((ServerCallStreamObserver<HeartbeatResponse>) open).isCancelled()) {
-            open.onError(Status.UNAVAILABLE.withDescription("simulated master crash").asRuntimeException());
+            open.onError(
+                    Status.UNAVAILABLE.withDescription("simulated master crash").asRuntimeException());
         }
         watchers.forEach(watcher -> {
             if (watchers.remove(watcher)) watcher.onError(Status.UNAVAILABLE.asRuntimeException());

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.Test;
 
 class HeartbeatLoopTest {
     private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
-    private static final NodeIdentity NODE = new NodeIdentity("127.0.0.1", 8080, 18080, "127.0.0.1:8080", "n", "dc", "r");
+    private static final NodeIdentity NODE =
+            new NodeIdentity("127.0.0.1", 8080, 18080, "127.0.0.1:8080", "n", "dc", "r");
 
     private static final Path DATA = Path.of("/data");
 
@@ -57,7 +58,9 @@ class HeartbeatLoopTest {
         try (FakeMaster master = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));
                 HeartbeatLoop loop = start(master.address())) {
             Heartbeat full = master.next();
-            assertThat(full.getVolumesList()).extracting(VolumeInformationMessage::getId).containsExactly(7);
+            assertThat(full.getVolumesList())
+                    .extracting(VolumeInformationMessage::getId)
+                    .containsExactly(7);
             assertThat(full.getId()).isEqualTo("n");
             assertThat(full.getVolumeDigest()).isEqualTo(7);
             assertThat(master.next().getHasNoEcShards()).isTrue();
@@ -76,8 +79,12 @@ class HeartbeatLoopTest {
             snapshot.set(holding(2));
             loop.volumesChanged();
             Heartbeat delta = master.next("the new volume is reported", beat -> beat.getNewVolumesCount() > 0);
-            assertThat(delta.getNewVolumesList()).extracting(VolumeShortInformationMessage::getId).containsExactly(2);
-            assertThat(delta.getDeletedVolumesList()).extracting(VolumeShortInformationMessage::getId).containsExactly(1);
+            assertThat(delta.getNewVolumesList())
+                    .extracting(VolumeShortInformationMessage::getId)
+                    .containsExactly(2);
+            assertThat(delta.getDeletedVolumesList())
+                    .extracting(VolumeShortInformationMessage::getId)
+                    .containsExactly(1);
         }
     }
 
@@ -89,8 +96,11 @@ class HeartbeatLoopTest {
             master.next();
             master.next();
             Await.until("accepted", TIMEOUT, () -> loop.master().isPresent());
-            master.push(HeartbeatResponse.newBuilder().setResendFullVolumeList(true).build());
-            assertThat(master.next("the full list is sent", beat -> beat.getVolumesCount() > 0).getVolumesCount()).isEqualTo(2);
+            master.push(
+                    HeartbeatResponse.newBuilder().setResendFullVolumeList(true).build());
+            assertThat(master.next("the full list is sent", beat -> beat.getVolumesCount() > 0)
+                            .getVolumesCount())
+                    .isEqualTo(2);
         }
     }
 
@@ -101,7 +111,9 @@ class HeartbeatLoopTest {
             master.next();
             master.next();
             loop.close();
-            Heartbeat deregistration = master.next("the deregistration heartbeat arrives", beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
+            Heartbeat deregistration = master.next(
+                    "the deregistration heartbeat arrives",
+                    beat -> beat.getHasNoVolumes() && beat.getLocationUuidsCount() == 0);
             assertThat(deregistration.getMaxVolumeCountsList()).isEmpty();
             assertThat(master.nextEnd()).isEqualTo("closed");
         }
@@ -110,12 +122,17 @@ class HeartbeatLoopTest {
     @Test
     void followsLeaderRedirect() throws Exception {
         try (FakeMaster leader = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));
-                FakeMaster follower = FakeMaster.start(runtime, 0, beat -> List.of(
-                        HeartbeatResponse.newBuilder().setLeader(leader.address().withBothPorts()).build()));
+                FakeMaster follower = FakeMaster.start(
+                        runtime,
+                        0,
+                        beat -> List.of(HeartbeatResponse.newBuilder()
+                                .setLeader(leader.address().withBothPorts())
+                                .build()));
                 HeartbeatLoop loop = start(follower.address())) {
             leader.next();
             Await.until("the leader is known", TIMEOUT, () -> loop.master().isPresent());
-            assertThat(loop.master().orElseThrow().isSameServer(leader.address())).isTrue();
+            assertThat(loop.master().orElseThrow().isSameServer(leader.address()))
+                    .isTrue();
             assertThat(follower.nextEnd()).isEqualTo("cut");
         }
     }
@@ -125,18 +142,26 @@ class HeartbeatLoopTest {
     void waitsForNewLeaderDuringElection() throws Exception {
         FakeMaster dying = FakeMaster.start(runtime, 0, FakeMaster.accepting(1000));
         ServerAddress leader = dying.address();
-        try (FakeMaster other = FakeMaster.start(runtime, 0, beat -> List.of(
-                HeartbeatResponse.newBuilder().setLeader(leader.withBothPorts()).build()))) {
+        try (FakeMaster other = FakeMaster.start(
+                runtime,
+                0,
+                beat -> List.of(HeartbeatResponse.newBuilder()
+                        .setLeader(leader.withBothPorts())
+                        .build()))) {
             dying.advertise("c", leader, leader);
             other.advertise("c", leader, other.address());
             try (HeartbeatLoop loop = start(leader, other.address())) {
                 dying.next();
                 Await.until("registered", TIMEOUT, () -> loop.master().isPresent());
-                Await.until("all masters are known", TIMEOUT, () -> loop.ownMasters().size() == 2);
+                Await.until(
+                        "all masters are known",
+                        TIMEOUT,
+                        () -> loop.ownMasters().size() == 2);
                 long since = System.nanoTime();
                 dying.close();
                 for (int calls = 0; calls < 2; calls++) other.nextEnd();
-                assertThat(Duration.ofNanos(System.nanoTime() - since)).as("time for two unsuccessful attempts")
+                assertThat(Duration.ofNanos(System.nanoTime() - since))
+                        .as("time for two unsuccessful attempts")
                         .isGreaterThan(ReconnectPolicy.MAX_BACKOFF);
             }
         }
@@ -151,7 +176,8 @@ class HeartbeatLoopTest {
                 late.next();
                 Await.until("registered", TIMEOUT, () -> loop.master().isPresent());
             }
-            Await.until("the disconnect is detected", TIMEOUT, () -> loop.master().isEmpty());
+            Await.until(
+                    "the disconnect is detected", TIMEOUT, () -> loop.master().isEmpty());
             try (FakeMaster again = FakeMaster.start(runtime, ports.grpc(), FakeMaster.accepting(1000))) {
                 assertThat(again.next().hasVolumeDigest()).as("full heartbeat").isTrue();
             }
@@ -160,10 +186,15 @@ class HeartbeatLoopTest {
 
     @Test
     void duplicateDirectoriesAreRetried() throws Exception {
-        HeartbeatResponse duplicate = HeartbeatResponse.newBuilder().addDuplicatedUuids("u1").build();
+        HeartbeatResponse duplicate =
+                HeartbeatResponse.newBuilder().addDuplicatedUuids("u1").build();
         AtomicBoolean once = new AtomicBoolean(true);
-        try (FakeMaster master = FakeMaster.start(runtime, 0, beat ->
-                        once.getAndSet(false) ? List.of(duplicate) : FakeMaster.accepting(1000).apply(beat));
+        try (FakeMaster master = FakeMaster.start(
+                        runtime,
+                        0,
+                        beat -> once.getAndSet(false)
+                                ? List.of(duplicate)
+                                : FakeMaster.accepting(1000).apply(beat));
                 HeartbeatLoop loop = start(master.address())) {
             Await.until("registered after a retry", TIMEOUT, () -> loop.master().isPresent());
             assertThat(fatal).isNotDone();
@@ -183,7 +214,13 @@ class HeartbeatLoopTest {
             }
         };
         return HeartbeatLoop.start(
-                List.of(masters), new KnownMasters(disk, DATA), NODE, snapshot::get, channels, Ticker.system(), events,
+                List.of(masters),
+                new KnownMasters(disk, DATA),
+                NODE,
+                snapshot::get,
+                channels,
+                Ticker.system(),
+                events,
                 fatal::complete);
     }
 
@@ -199,7 +236,8 @@ class HeartbeatLoopTest {
 
     private static NodeSnapshot holding(int... ids) {
         List<ReportedVolume> volumes = Arrays.stream(ids)
-                .mapToObj(id -> new ReportedVolume(VolumeInformationMessage.newBuilder().setId(id).build(), id))
+                .mapToObj(id -> new ReportedVolume(
+                        VolumeInformationMessage.newBuilder().setId(id).build(), id))
                 .toList();
         return new NodeSnapshot(NODE.full().build(), volumes, List.of());
     }

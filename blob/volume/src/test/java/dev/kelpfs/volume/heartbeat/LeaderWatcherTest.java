@@ -65,8 +65,11 @@ class LeaderWatcherTest {
                 watcher.complete(responses);
             }
         };
-        master = RpcServer.start(runtime, RpcServerOptions.on(
-                List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))), List.of(masters), () -> "id");
+        master = RpcServer.start(
+                runtime,
+                RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
+                List.of(masters),
+                () -> "id");
         first = new ServerAddress("127.0.0.1", 1, master.port());
     }
 
@@ -80,7 +83,8 @@ class LeaderWatcherTest {
 
     @Test
     void followsHighestTermAndPersistsMembers() throws Exception {
-        try (LeaderWatcher leaderWatcher = new LeaderWatcher(List.of(first), new KnownMasters(disk, DATA), channels, Ticker.system(), listener)) {
+        try (LeaderWatcher leaderWatcher =
+                new LeaderWatcher(List.of(first), new KnownMasters(disk, DATA), channels, Ticker.system(), listener)) {
             leaderWatcher.start();
             StreamObserver<LeaderView> stream = watcher.get(60, TimeUnit.SECONDS);
             stream.onNext(view("c", 4, SECOND));
@@ -90,16 +94,24 @@ class LeaderWatcherTest {
             stream.onNext(view("other", 9, THIRD));
             stream.onNext(view("c", 5, first));
             assertThat(leaders.poll(60, TimeUnit.SECONDS)).isEqualTo(first);
-            Await.until("members are known", TIMEOUT, () -> leaderWatcher.masters().containsAll(List.of(first, SECOND, THIRD)));
+            Await.until(
+                    "members are known",
+                    TIMEOUT,
+                    () -> leaderWatcher.masters().containsAll(List.of(first, SECOND, THIRD)));
         }
         // After a restart with only a dead master configured, the watcher still knows the other masters.
         ServerAddress dead = ServerAddress.parse("127.0.0.1:9.12009");
-        try (LeaderWatcher leaderWatcher = new LeaderWatcher(List.of(dead), new KnownMasters(disk, DATA), channels, Ticker.system(), listener)) {
+        try (LeaderWatcher leaderWatcher =
+                new LeaderWatcher(List.of(dead), new KnownMasters(disk, DATA), channels, Ticker.system(), listener)) {
             assertThat(leaderWatcher.masters().getFirst()).isEqualTo(dead);
             assertThat(leaderWatcher.masters()).contains(first, SECOND, THIRD);
-            assertThat(requestedClusterIds.poll()).as("no cluster id in the first request").isEmpty();
+            assertThat(requestedClusterIds.poll())
+                    .as("no cluster id in the first request")
+                    .isEmpty();
             leaderWatcher.start();
-            assertThat(requestedClusterIds.poll(60, TimeUnit.SECONDS)).as("the stored cluster id is sent").isEqualTo("c");
+            assertThat(requestedClusterIds.poll(60, TimeUnit.SECONDS))
+                    .as("the stored cluster id is sent")
+                    .isEqualTo("c");
         }
     }
 
@@ -112,7 +124,13 @@ class LeaderWatcherTest {
     }
 
     private LeaderView view(String cluster, long term, ServerAddress leader) {
-        return LeaderView.newBuilder().setClusterId(cluster).setTerm(term).setLeader(leader.withBothPorts())
-                .addMembers(first.withBothPorts()).addMembers(SECOND.withBothPorts()).addMembers(THIRD.withBothPorts()).build();
+        return LeaderView.newBuilder()
+                .setClusterId(cluster)
+                .setTerm(term)
+                .setLeader(leader.withBothPorts())
+                .addMembers(first.withBothPorts())
+                .addMembers(SECOND.withBothPorts())
+                .addMembers(THIRD.withBothPorts())
+                .build();
     }
 }

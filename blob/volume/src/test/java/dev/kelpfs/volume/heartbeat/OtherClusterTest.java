@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
  */
 class OtherClusterTest {
     private static final Path DATA = Path.of("/data");
-    private static final NodeIdentity NODE = new NodeIdentity("127.0.0.1", 8080, 18080, "127.0.0.1:8080", "n", "dc", "r");
+    private static final NodeIdentity NODE =
+            new NodeIdentity("127.0.0.1", 8080, 18080, "127.0.0.1:8080", "n", "dc", "r");
 
     private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
     private final RpcRuntime runtime = RpcRuntime.start(1, handlers);
@@ -35,6 +36,7 @@ class OtherClusterTest {
     private final AtomicLong nanos = new AtomicLong();
     /** Reserves the ports of master a while it is down. */
     private final PortPair ports = PortPair.reserve();
+
     private KnownMasters known;
     private FakeMaster a;
     private FakeMaster b;
@@ -71,8 +73,14 @@ class OtherClusterTest {
             public void lost(ServerAddress master) {}
         };
         return HeartbeatLoop.start(
-                List.of(masters), known, NODE, () -> new NodeSnapshot(NODE.full().build(), List.of(), List.of()), channels,
-                nanos::get, noOpEvents, fatal -> { });
+                List.of(masters),
+                known,
+                NODE,
+                () -> new NodeSnapshot(NODE.full().build(), List.of(), List.of()),
+                channels,
+                nanos::get,
+                noOpEvents,
+                fatal -> {});
     }
 
     private static void awaitMaster(HeartbeatLoop loop, FakeMaster master) throws InterruptedException {
@@ -82,7 +90,8 @@ class OtherClusterTest {
         });
     }
 
-    private static void awaitRejection(HeartbeatLoop loop, FakeMaster sender, String... fragments) throws InterruptedException {
+    private static void awaitRejection(HeartbeatLoop loop, FakeMaster sender, String... fragments)
+            throws InterruptedException {
         Await.until("the server rejects the master", Await.MAX_TIMEOUT, () -> {
             sender.publishView();
             return !loop.rejection().isEmpty();
@@ -94,7 +103,10 @@ class OtherClusterTest {
     private void joinA() throws InterruptedException {
         try (HeartbeatLoop loop = start(a.address())) {
             awaitMaster(loop, a);
-            Await.until("the cluster id is persisted", Await.MAX_TIMEOUT, () -> known.load().cluster().equals("a"));
+            Await.until(
+                    "the cluster id is persisted",
+                    Await.MAX_TIMEOUT,
+                    () -> known.load().cluster().equals("a"));
         }
     }
 
@@ -104,16 +116,23 @@ class OtherClusterTest {
         try (HeartbeatLoop loop = start(b.address(), a.address())) {
             awaitMaster(loop, a);
             awaitRejection(loop, b, "leads cluster b", "belongs to cluster a", "/data/.kelp-masters");
-            assertThat(loop.ownMasters()).extracting(ServerAddress::http).containsExactly(a.address().http());
+            assertThat(loop.ownMasters())
+                    .extracting(ServerAddress::http)
+                    .containsExactly(a.address().http());
             a.close();
-            Await.until("the server has lost its master", Await.MAX_TIMEOUT, () -> loop.master().isEmpty());
+            Await.until(
+                    "the server has lost its master",
+                    Await.MAX_TIMEOUT,
+                    () -> loop.master().isEmpty());
             // An in-flight message from the other master may not be rejected until after the first clock step.
             Await.until("the rejection has expired", Await.MAX_TIMEOUT, () -> {
                 nanos.addAndGet(Duration.ofSeconds(11).toNanos());
                 return loop.rejection().isEmpty();
             });
             awaitRejection(loop, b, "30 s");
-            assertThat(b.unreadHeartbeats()).as("heartbeats received by cluster b").isZero();
+            assertThat(b.unreadHeartbeats())
+                    .as("heartbeats received by cluster b")
+                    .isZero();
             // Advance in steps, because the loss of the server's own master may be recorded only after the clock has
             // already moved.
             Await.until("the server follows the other master", Await.MAX_TIMEOUT, () -> {
@@ -153,7 +172,12 @@ class OtherClusterTest {
             named.advertise("b", b.address(), named.address());
             try (HeartbeatLoop loop = start(named.address())) {
                 nanos.addAndGet(Duration.ofDays(1).toNanos());
-                awaitRejection(loop, named, "is not configured with that master", "remove /data/.kelp-masters", b.address().http());
+                awaitRejection(
+                        loop,
+                        named,
+                        "is not configured with that master",
+                        "remove /data/.kelp-masters",
+                        b.address().http());
                 assertThat(named.unreadHeartbeats() + b.unreadHeartbeats()).isZero();
                 assertThat(known.load().cluster()).isEqualTo("a");
             }
@@ -169,7 +193,8 @@ class OtherClusterTest {
     void recognizesConfiguredMasterByAdvertisedName() throws Exception {
         joinA();
         a.close();
-        ServerAddress otherName = new ServerAddress("localhost", b.address().httpPort(), b.address().grpcPort());
+        ServerAddress otherName = new ServerAddress(
+                "localhost", b.address().httpPort(), b.address().grpcPort());
         b.advertise("b", otherName, otherName);
         try (HeartbeatLoop loop = start(b.address())) {
             awaitRejection(loop, b, "localhost", "30 s");

@@ -43,13 +43,16 @@ class ReconnectPolicyTest {
      */
     @Test
     void responseTimeoutGrowsWithEachAttempt() {
-        assertThat(IntStream.range(0, 6).mapToObj(ReconnectPolicy::responseTimeout).map(Duration::toSeconds))
+        assertThat(IntStream.range(0, 6)
+                        .mapToObj(ReconnectPolicy::responseTimeout)
+                        .map(Duration::toSeconds))
                 .containsExactly(5L, 10L, 20L, 40L, 40L, 40L);
     }
 
     @Test
     void followsRedirectImmediately() {
-        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A, B, C)).accepted().redirectedTo(C);
+        ReconnectPolicy policy =
+                ReconnectPolicy.initial(List.of(A, B, C)).accepted().redirectedTo(C);
         assertThat(policy.address()).isEqualTo(C);
         assertThat(policy.backoff()).isZero();
         assertThat(policy.failed().address()).isEqualTo(A);
@@ -57,7 +60,11 @@ class ReconnectPolicyTest {
 
     @Test
     void retriesSameMasterAfterBrokenStream() {
-        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A, B, C)).accepted().redirectedTo(C).accepted().disconnected();
+        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A, B, C))
+                .accepted()
+                .redirectedTo(C)
+                .accepted()
+                .disconnected();
         assertThat(policy.address()).isEqualTo(C);
         assertThat(policy.backoff()).isZero();
         assertThat(policy.failed().address()).isEqualTo(A);
@@ -65,7 +72,8 @@ class ReconnectPolicyTest {
 
     @Test
     void fallsBackToSeedsIfLeaderIsUnreachable() {
-        ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A, B)).accepted().redirectedTo(NON_SEED);
+        ReconnectPolicy policy =
+                ReconnectPolicy.initial(List.of(A, B)).accepted().redirectedTo(NON_SEED);
         assertThat(policy.address()).isEqualTo(NON_SEED);
         assertThat(policy.failed().address()).isEqualTo(A);
     }

@@ -33,7 +33,8 @@ class VolumeReportDeltasTest {
 
     @Test
     void unservedVolumesAreInTheFirstMessage() {
-        VolumeShortInformationMessage tiered = VolumeShortInformationMessage.newBuilder().setId(7).build();
+        VolumeShortInformationMessage tiered =
+                VolumeShortInformationMessage.newBuilder().setId(7).build();
         NodeSnapshot now = new NodeSnapshot(NODE.full().build(), List.of(volume(1, 10)), List.of(tiered));
 
         VolumeReportDeltas.Step first = VolumeReportDeltas.START.beat(now);
@@ -41,60 +42,88 @@ class VolumeReportDeltasTest {
         assertThat(deletedIds(first.message())).containsExactly(7);
         assertThat(first.message().getVolumeDigest()).isEqualTo(10);
         assertThat(deletedIds(first.next().beat(now).message())).isEmpty();
-        assertThat(deletedIds(first.next().withChangesOnly().beat(now).message())).isEmpty();
+        assertThat(deletedIds(first.next().withChangesOnly().beat(now).message()))
+                .isEmpty();
     }
 
     @Test
     void laterHeartbeatsListOnlyChanges() {
-        VolumeReportDeltas listing =
-                VolumeReportDeltas.START.beat(now(volume(1, 10), volume(2, 20), volume(3, 30))).next().withChangesOnly();
+        VolumeReportDeltas listing = VolumeReportDeltas.START
+                .beat(now(volume(1, 10), volume(2, 20), volume(3, 30)))
+                .next()
+                .withChangesOnly();
 
-        Heartbeat message = listing.beat(now(volume(1, 10), volume(2, 21), volume(4, 40))).message();
+        Heartbeat message =
+                listing.beat(now(volume(1, 10), volume(2, 21), volume(4, 40))).message();
 
         assertThat(message.getVolumesList()).isEmpty();
         assertThat(message.getHasNoVolumes()).isFalse();
-        assertThat(message.getChangedVolumesList()).extracting(VolumeInformationMessage::getId).containsExactly(2, 4);
+        assertThat(message.getChangedVolumesList())
+                .extracting(VolumeInformationMessage::getId)
+                .containsExactly(2, 4);
         assertThat(deletedIds(message)).containsExactly(3);
         assertThat(message.getVolumeDigest()).isEqualTo(10 ^ 21 ^ 40);
     }
 
     @Test
     void sendsFullListOnRequest() {
-        VolumeReportDeltas listing = VolumeReportDeltas.START.beat(now(volume(1, 10))).next().withChangesOnly().withFullReport();
+        VolumeReportDeltas listing = VolumeReportDeltas.START
+                .beat(now(volume(1, 10)))
+                .next()
+                .withChangesOnly()
+                .withFullReport();
 
         VolumeReportDeltas.Step full = listing.beat(now(volume(1, 10)));
         assertThat(ids(full.message())).containsExactly(1);
-        assertThat(full.next().beat(now(volume(1, 10))).message().getChangedVolumesCount()).isZero();
+        assertThat(full.next().beat(now(volume(1, 10))).message().getChangedVolumesCount())
+                .isZero();
     }
 
     @Test
     void deltasListAddedAndRemovedVolumes() {
-        VolumeReportDeltas listing = VolumeReportDeltas.START.beat(now(volume(1, 10), volume(2, 20))).next().withChangesOnly();
+        VolumeReportDeltas listing = VolumeReportDeltas.START
+                .beat(now(volume(1, 10), volume(2, 20)))
+                .next()
+                .withChangesOnly();
 
-        assertThat(listing.delta(NODE, now(volume(1, 10), volume(2, 25))).message()).isEmpty();
+        assertThat(listing.delta(NODE, now(volume(1, 10), volume(2, 25))).message())
+                .isEmpty();
         VolumeReportDeltas.Delta delta = listing.delta(NODE, now(volume(2, 20), volume(3, 30)));
         Heartbeat message = delta.message().orElseThrow();
-        assertThat(message.getNewVolumesList()).extracting(VolumeShortInformationMessage::getId).containsExactly(3);
+        assertThat(message.getNewVolumesList())
+                .extracting(VolumeShortInformationMessage::getId)
+                .containsExactly(3);
         assertThat(deletedIds(message)).containsExactly(1);
         assertThat(message.getIp()).isEqualTo("h");
         assertThat(message.hasVolumeDigest()).isFalse();
 
         Heartbeat next = delta.next().beat(now(volume(2, 20), volume(3, 30))).message();
-        assertThat(next.getChangedVolumesList()).as("the full description follows").extracting(VolumeInformationMessage::getId)
+        assertThat(next.getChangedVolumesList())
+                .as("the full description follows")
+                .extracting(VolumeInformationMessage::getId)
                 .containsExactly(3);
         assertThat(deletedIds(next)).isEmpty();
     }
 
     private static List<Integer> ids(Heartbeat message) {
-        return message.getVolumesList().stream().map(VolumeInformationMessage::getId).toList();
+        return message.getVolumesList().stream()
+                .map(VolumeInformationMessage::getId)
+                .toList();
     }
 
     private static List<Integer> deletedIds(Heartbeat message) {
-        return message.getDeletedVolumesList().stream().map(VolumeShortInformationMessage::getId).toList();
+        return message.getDeletedVolumesList().stream()
+                .map(VolumeShortInformationMessage::getId)
+                .toList();
     }
 
     private static ReportedVolume volume(int id, long hash) {
-        return new ReportedVolume(VolumeInformationMessage.newBuilder().setId(id).setCollection("c").build(), hash);
+        return new ReportedVolume(
+                VolumeInformationMessage.newBuilder()
+                        .setId(id)
+                        .setCollection("c")
+                        .build(),
+                hash);
     }
 
     private static NodeSnapshot now(ReportedVolume... volumes) {

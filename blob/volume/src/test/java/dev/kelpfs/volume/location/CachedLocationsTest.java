@@ -26,10 +26,13 @@ class CachedLocationsTest {
     private final AtomicInteger lookups = new AtomicInteger();
     private final Deque<Runnable> background = new ArrayDeque<>();
     private volatile LocationResult masterResult = ON_A;
-    private final CachedLocations locations = new CachedLocations(_ -> {
-        lookups.incrementAndGet();
-        return masterResult;
-    }, nanos::get, background::add);
+    private final CachedLocations locations = new CachedLocations(
+            _ -> {
+                lookups.incrementAndGet();
+                return masterResult;
+            },
+            nanos::get,
+            background::add);
 
     private static LocationResult at(String... urls) {
         List<ReplicaLocation> holders = new ArrayList<>();
@@ -71,7 +74,9 @@ class CachedLocationsTest {
         masterResult = NO_MASTER;
         assertThat(locations.cached(VOLUME)).as("requires a lookup first").isEmpty();
         assertThat(locations.locate(VOLUME)).isEqualTo(ON_A);
-        assertThat(locations.cached(VOLUME)).as("the stale entry is the best available").isPresent();
+        assertThat(locations.cached(VOLUME))
+                .as("the stale entry is the best available")
+                .isPresent();
         assertThat(lookups).hasValue(2);
         masterResult = ON_A_AND_B;
         advance(Duration.ofMinutes(1));
@@ -115,16 +120,19 @@ class CachedLocationsTest {
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         AtomicInteger count = new AtomicInteger();
-        CachedLocations slow = new CachedLocations(_ -> {
-            count.incrementAndGet();
-            started.countDown();
-            try {
-                assertThat(release.await(60, TimeUnit.SECONDS)).isTrue();
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-            }
-            return ON_A;
-        }, nanos::get, background::add);
+        CachedLocations slow = new CachedLocations(
+                _ -> {
+                    count.incrementAndGet();
+                    started.countDown();
+                    try {
+                        assertThat(release.await(60, TimeUnit.SECONDS)).isTrue();
+                    } catch (InterruptedException interrupted) {
+                        Thread.currentThread().interrupt();
+                    }
+                    return ON_A;
+                },
+                nanos::get,
+                background::add);
         List<Thread> threads = new ArrayList<>();
         AtomicInteger correct = new AtomicInteger();
         threads.add(Thread.ofVirtual().start(() -> slow.locate(VOLUME)));

@@ -17,15 +17,18 @@ class ManifestMemoryTest {
     private ManifestMemory.Share read(int chunks) throws IOException {
         ManifestMemory.Share share = memory.share();
         ChunkManifest manifest = ChunkManifest.of("", "", Collections.nCopies(chunks, new Chunk("3,01637037d6", 0, 1)));
-        assertThat(share.read(new ByteArrayInputStream(manifest.json())).bytes()).isEqualTo(chunks);
+        assertThat(share.read(new ByteArrayInputStream(manifest.json())).bytes())
+                .isEqualTo(chunks);
         return share;
     }
 
     @Test
     void manifestsShareMemoryBudget() throws Exception {
         ManifestMemory.Share first = read(600);
-        assertThatThrownBy(() -> read(600)).isInstanceOfSatisfying(
-                HttpException.class, rejected -> assertThat(rejected.status()).isEqualTo(503));
+        assertThatThrownBy(() -> read(600))
+                .isInstanceOfSatisfying(
+                        HttpException.class,
+                        rejected -> assertThat(rejected.status()).isEqualTo(503));
         read(300).close();
         first.close();
         read(600).close();

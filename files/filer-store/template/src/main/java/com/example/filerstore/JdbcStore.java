@@ -45,7 +45,8 @@ public final class JdbcStore implements FilerStoreProvider {
     @Override
     public FilerStore open(StoreSettings settings) throws ConfigurationException, IOException {
         String url = settings.text("url", "");
-        if (url.isEmpty()) throw new ConfigurationException(settings.key("url") + " is required, for example jdbc:sqlite:names.db");
+        if (url.isEmpty())
+            throw new ConfigurationException(settings.key("url") + " is required, for example jdbc:sqlite:names.db");
         Properties login = new Properties();
         login.setProperty("user", settings.text("username", ""));
         login.setProperty("password", settings.text("password", ""));
@@ -86,7 +87,8 @@ public final class JdbcStore implements FilerStoreProvider {
          * server.
          */
         private static boolean hasTable(Connection connection, String name) throws SQLException {
-            try (ResultSet found = connection.getMetaData().getTables(connection.getCatalog(), connection.getSchema(), name, null)) {
+            try (ResultSet found =
+                    connection.getMetaData().getTables(connection.getCatalog(), connection.getSchema(), name, null)) {
                 return found.next();
             }
         }
@@ -103,8 +105,12 @@ public final class JdbcStore implements FilerStoreProvider {
 
         private Optional<byte[]> find(byte[] directory, byte[] name) throws IOException {
             return using(connection -> {
-                try (PreparedStatement query = prepare(connection, "SELECT meta FROM filer_names WHERE dir = ? AND name = ?",
-                        directory, name); ResultSet rows = query.executeQuery()) {
+                try (PreparedStatement query = prepare(
+                                connection,
+                                "SELECT meta FROM filer_names WHERE dir = ? AND name = ?",
+                                directory,
+                                name);
+                        ResultSet rows = query.executeQuery()) {
                     return rows.next() ? Optional.of(rows.getBytes(1)) : Optional.empty();
                 }
             });
@@ -112,9 +118,11 @@ public final class JdbcStore implements FilerStoreProvider {
 
         @Override
         public List<Row> list(String directory, String from, boolean inclusive, int most) throws IOException {
-            String text = "SELECT name, meta FROM filer_names WHERE dir = ? AND name " + (inclusive ? ">=" : ">") + " ? ORDER BY name";
+            String text = "SELECT name, meta FROM filer_names WHERE dir = ? AND name " + (inclusive ? ">=" : ">")
+                    + " ? ORDER BY name";
             return using(connection -> {
-                try (PreparedStatement query = prepare(connection, text, hash(directory.getBytes(UTF_8)), from.getBytes(UTF_8))) {
+                try (PreparedStatement query =
+                        prepare(connection, text, hash(directory.getBytes(UTF_8)), from.getBytes(UTF_8))) {
                     query.setMaxRows(most);
                     List<Row> found = new ArrayList<>();
                     try (ResultSet rows = query.executeQuery()) {
@@ -142,9 +150,11 @@ public final class JdbcStore implements FilerStoreProvider {
         public void write(List<RowChange> changes) throws IOException {
             using(connection -> {
                 connection.setAutoCommit(false);
-                try (PreparedStatement delete = prepare(connection, "DELETE FROM filer_names WHERE dir = ? AND name = ?");
+                try (PreparedStatement delete =
+                                prepare(connection, "DELETE FROM filer_names WHERE dir = ? AND name = ?");
                         PreparedStatement clear = prepare(connection, "DELETE FROM filer_names WHERE dir = ?");
-                        PreparedStatement insert = prepare(connection, "INSERT INTO filer_names (dir, name, meta) VALUES (?, ?, ?)")) {
+                        PreparedStatement insert =
+                                prepare(connection, "INSERT INTO filer_names (dir, name, meta) VALUES (?, ?, ?)")) {
                     for (RowChange change : changes) {
                         switch (change) {
                             // This database has no native TTL, so the filer removes expired rows.
@@ -153,7 +163,7 @@ public final class JdbcStore implements FilerStoreProvider {
                                 add(insert, hash(directory.getBytes(UTF_8)), name.getBytes(UTF_8), value);
                             }
                             case RowChange.Delete(String directory, String name) ->
-                                    add(delete, hash(directory.getBytes(UTF_8)), name.getBytes(UTF_8));
+                                add(delete, hash(directory.getBytes(UTF_8)), name.getBytes(UTF_8));
                             case RowChange.Clear(String directory) -> add(clear, hash(directory.getBytes(UTF_8)));
                             case RowChange.PutValue(byte[] key, byte[] value) -> {
                                 add(delete, VALUES, hash(key));
@@ -242,7 +252,8 @@ public final class JdbcStore implements FilerStoreProvider {
             }
         }
 
-        private static PreparedStatement prepare(Connection connection, String text, byte[]... values) throws SQLException {
+        private static PreparedStatement prepare(Connection connection, String text, byte[]... values)
+                throws SQLException {
             PreparedStatement statement = connection.prepareStatement(text);
             statement.setQueryTimeout(TIMEOUT_SECONDS);
             for (int i = 0; i < values.length; i++) statement.setBytes(i + 1, values[i]);

@@ -24,6 +24,7 @@ public final class ClusterBuilder {
     public static final String HOST = "127.0.0.1";
     /** Settings for a server on free loopback ports. */
     public static final ServerSettings LOOPBACK = new ServerSettings(HOST, Listeners.anywhere(HOST));
+
     private static final int MAX_VOLUMES = 100;
 
     private record Entry(ServerFactory factory, Supplier<ServerEnvironment> environment) {}
@@ -59,19 +60,25 @@ public final class ClusterBuilder {
     }
 
     public static ServerFactory master(Path directory, UnaryOperator<MasterConfig> customizer) {
-        return ServerFactory.master(customizer.apply(MasterConfig.defaults(HOST, directory).withListeners(LOOPBACK.listeners())));
+        return ServerFactory.master(
+                customizer.apply(MasterConfig.defaults(HOST, directory).withListeners(LOOPBACK.listeners())));
     }
 
     /** Returns a volume server that registers with the cluster's master. The directory must exist. */
     public static ServerFactory volumeServer(Path directory, UnaryOperator<VolumeServerConfig> customizer) {
-        return context -> ServerFactory.volumeServer(customizer.apply(
-                VolumeServerConfig.defaults(HOST, List.of(DataDirectorySettings.of(directory).withMaxVolumes(MAX_VOLUMES)))
-                        .withListeners(LOOPBACK.listeners()).withMasters(masters(context)).withPreStop(Duration.ZERO))).start(context);
+        return context -> ServerFactory.volumeServer(customizer.apply(VolumeServerConfig.defaults(
+                                HOST,
+                                List.of(DataDirectorySettings.of(directory).withMaxVolumes(MAX_VOLUMES)))
+                        .withListeners(LOOPBACK.listeners())
+                        .withMasters(masters(context))
+                        .withPreStop(Duration.ZERO)))
+                .start(context);
     }
 
     /** Returns a filer that registers with the cluster's master and stores its metadata in the directory. */
     public static ServerFactory filer(Path directory, UnaryOperator<FilerConfig> customizer) {
-        return context -> ServerFactory.filer(customizer.apply(FilerConfig.of(LOOPBACK, masters(context), directory)), () -> { })
+        return context -> ServerFactory.filer(
+                        customizer.apply(FilerConfig.of(LOOPBACK, masters(context), directory)), () -> {})
                 .start(context);
     }
 

@@ -46,7 +46,14 @@ public final class ClusterRuntime implements AutoCloseable {
 
     /** Creates an environment that uses the given disk instead of the shared one. */
     public ServerEnvironment environment(Disk serverDisk) {
-        return new ServerEnvironment(clock, Ticker.system(), random, serverDisk, http, rpc, new PrometheusRegistry(),
+        return new ServerEnvironment(
+                clock,
+                Ticker.system(),
+                random,
+                serverDisk,
+                http,
+                rpc,
+                new PrometheusRegistry(),
                 reason -> LOG.error("fatal server error: {}", reason));
     }
 

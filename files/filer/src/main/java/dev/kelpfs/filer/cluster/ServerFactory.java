@@ -25,12 +25,14 @@ public interface ServerFactory {
      * process.
      */
     default ServerFactory withoutLocalVolumes() {
-        return context -> start(new StartContext(context.cluster(), context.member(), context.environment(), Optional.empty()));
+        return context ->
+                start(new StartContext(context.cluster(), context.member(), context.environment(), Optional.empty()));
     }
 
     static ServerFactory master(MasterConfig config) {
         return context -> {
-            Server server = MasterServer.start(config.withListeners(context.listeners(config.server())), context.environment());
+            Server server =
+                    MasterServer.start(config.withListeners(context.listeners(config.server())), context.environment());
             context.cluster().master = context.member();
             return server;
         };
@@ -38,7 +40,8 @@ public interface ServerFactory {
 
     static ServerFactory volumeServer(VolumeServerConfig config) {
         return context -> {
-            Server server = VolumeServer.start(config.withListeners(context.listeners(config.server())), context.environment());
+            Server server =
+                    VolumeServer.start(config.withListeners(context.listeners(config.server())), context.environment());
             context.cluster().volumeServer = context.member();
             return server;
         };
@@ -51,10 +54,14 @@ public interface ServerFactory {
      * @param beforeListening runs after the metadata store is open and before the ports are bound
      */
     static ServerFactory filer(FilerConfig config, Runnable beforeListening) {
-        return context -> FilerServer.start(config.withListeners(context.listeners(config.server())), context.environment(), files -> {
-            beforeListening.run();
-            context.cluster().filer = context.member();
-            context.cluster().files = files;
-        }, context.localVolumeServer());
+        return context -> FilerServer.start(
+                config.withListeners(context.listeners(config.server())),
+                context.environment(),
+                files -> {
+                    beforeListening.run();
+                    context.cluster().filer = context.member();
+                    context.cluster().files = files;
+                },
+                context.localVolumeServer());
     }
 }

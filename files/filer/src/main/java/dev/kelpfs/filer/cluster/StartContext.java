@@ -12,7 +12,8 @@ import java.util.Optional;
  *
  * @param localVolumeServer the volume server that a filer may call in-process
  */
-public record StartContext(Cluster cluster, Member member, ServerEnvironment environment, Optional<Server> localVolumeServer) {
+public record StartContext(
+        Cluster cluster, Member member, ServerEnvironment environment, Optional<Server> localVolumeServer) {
     /** Returns the file tree of the cluster's filer, which must have started. */
     public LocalFiles files() {
         return cluster.files();
@@ -21,7 +22,14 @@ public record StartContext(Cluster cluster, Member member, ServerEnvironment env
     /** Returns the configured listeners; on a restart, with the ports that the member had before. */
     public Listeners listeners(ServerSettings configured) {
         Listeners listeners = configured.listeners();
-        return member.lastAddress().map(address -> new Listeners(listeners.bindHost(), address.httpPort(), address.grpcPort(),
-                listeners.metricsHost(), listeners.metricsPort(), listeners.localSocket())).orElse(listeners);
+        return member.lastAddress()
+                .map(address -> new Listeners(
+                        listeners.bindHost(),
+                        address.httpPort(),
+                        address.grpcPort(),
+                        listeners.metricsHost(),
+                        listeners.metricsPort(),
+                        listeners.localSocket()))
+                .orElse(listeners);
     }
 }

@@ -52,15 +52,30 @@ public final class ChunkProxy implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** Total read timeout across all replicas of a volume. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(60);
     /** The write timeout is extended by one second per this many bytes. */
     private static final long MIN_BYTES_PER_SECOND = 1 << 20;
+
     private static final long MAX_CHUNK_BYTES = 256 << 20;
     private static final long MAX_RESPONSE_BYTES = 64 << 10;
     /** Headers that are not forwarded, in lower case: hop-by-hop headers and those the filer sets itself. */
     private static final Set<String> UNFORWARDED_HEADERS = Set.of(
-            "connection", "keep-alive", "proxy-connection", "te", "trailer", "upgrade", "transfer-encoding", "content-length", "host",
-            "expect", "date", "server", "cookie", "origin", "x-amz-request-id");
+            "connection",
+            "keep-alive",
+            "proxy-connection",
+            "te",
+            "trailer",
+            "upgrade",
+            "transfer-encoding",
+            "content-length",
+            "host",
+            "expect",
+            "date",
+            "server",
+            "cookie",
+            "origin",
+            "x-amz-request-id");
 
     private final KelpClient cluster;
     private final AccessControl access;
@@ -74,7 +89,12 @@ public final class ChunkProxy implements AutoCloseable {
      *
      * @param peers not closed by this class
      */
-    public ChunkProxy(KelpClient cluster, AccessControl access, PeerClient peers, PeerHttpSettings outgoing, UnresponsiveServers unresponsive) {
+    public ChunkProxy(
+            KelpClient cluster,
+            AccessControl access,
+            PeerClient peers,
+            PeerHttpSettings outgoing,
+            UnresponsiveServers unresponsive) {
         this.cluster = cluster;
         this.access = access;
         this.peers = peers;
@@ -107,7 +127,8 @@ public final class ChunkProxy implements AutoCloseable {
         return request.isRead() ? read(request, chunk, servers) : write(request, servers.getFirst());
     }
 
-    private Response read(Request request, FileId chunk, List<Location> servers) throws IOException, InterruptedException {
+    private Response read(Request request, FileId chunk, List<Location> servers)
+            throws IOException, InterruptedException {
         List<String> headers = new ArrayList<>();
         request.headers().forEach(header -> {
             if (isForwarded(header.getKey()) && !header.getKey().equalsIgnoreCase("authorization")) {
@@ -115,7 +136,8 @@ public final class ChunkProxy implements AutoCloseable {
             }
         });
         if (access.volumeReads().isSet()) {
-            headers.addAll(List.of("Authorization", "Bearer " + access.volumeReads().sign(chunk.toString())));
+            headers.addAll(
+                    List.of("Authorization", "Bearer " + access.volumeReads().sign(chunk.toString())));
         }
         String reasons = "";
         Duration timeout = Duration.ofNanos(READ_TIMEOUT.toNanos() / servers.size());
@@ -123,7 +145,8 @@ public final class ChunkProxy implements AutoCloseable {
             String server = servers.get(i).url();
             try {
                 // Use GET even for HEAD, because a peer response is expected to have a body.
-                PeerResponse upstream = peers.open(new PeerRequest(HttpMethod.GET, server, target(request), headers, List.of(), timeout));
+                PeerResponse upstream = peers.open(
+                        new PeerRequest(HttpMethod.GET, server, target(request), headers, List.of(), timeout));
                 unresponsive.remove(server);
                 boolean mayBeElsewhere = upstream.status() == NOT_FOUND || upstream.status() >= SERVER_ERROR;
                 if (!mayBeElsewhere || i == servers.size() - 1) return upstream.relay(request, ChunkProxy::isForwarded);
@@ -140,13 +163,15 @@ public final class ChunkProxy implements AutoCloseable {
     private Response write(Request request, Location server) throws IOException, InterruptedException {
         long bytes = request.contentLength();
         Duration timeout = WRITE_TIMEOUT.plusSeconds((bytes < 0 ? MAX_CHUNK_BYTES : bytes) / MIN_BYTES_PER_SECOND);
-        HttpRequest.Builder forwarded = HttpRequest.newBuilder(URI.create(peers.scheme() + server.url() + target(request)));
+        HttpRequest.Builder forwarded =
+                HttpRequest.newBuilder(URI.create(peers.scheme() + server.url() + target(request)));
         request.headers().forEach(header -> {
             if (isForwarded(header.getKey())) forwarded.header(header.getKey(), header.getValue());
         });
-        CompletableFuture<HttpResponse<byte[]>> running = http.get().sendAsync(
-                forwarded.method(request.method().name(), body(request)).build(),
-                BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
+        CompletableFuture<HttpResponse<byte[]>> running = http.get()
+                .sendAsync(
+                        forwarded.method(request.method().name(), body(request)).build(),
+                        BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         try {
             HttpResponse<byte[]> upstream = running.get(timeout.toSeconds(), TimeUnit.SECONDS);
             Response response = Response.of(upstream.statusCode());
@@ -165,7 +190,8 @@ public final class ChunkProxy implements AutoCloseable {
     }
 
     private static boolean isForwarded(CharSequence name) {
-        return Response.isHeaderName(name) && !UNFORWARDED_HEADERS.contains(name.toString().toLowerCase(Locale.ROOT));
+        return Response.isHeaderName(name)
+                && !UNFORWARDED_HEADERS.contains(name.toString().toLowerCase(Locale.ROOT));
     }
 
     /** Returns the path and query to send to the volume server. */

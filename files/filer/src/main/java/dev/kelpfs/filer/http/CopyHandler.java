@@ -49,7 +49,12 @@ final class CopyHandler {
     private final InstantSource clock;
 
     CopyHandler(
-            Namespace namespace, ChunkReader reader, RemoteFiles remote, FileWriter files, FileWrites writes, CopyRequests requests,
+            Namespace namespace,
+            ChunkReader reader,
+            RemoteFiles remote,
+            FileWriter files,
+            FileWrites writes,
+            CopyRequests requests,
             InstantSource clock) {
         this.namespace = namespace;
         this.reader = reader;
@@ -72,7 +77,9 @@ final class CopyHandler {
 
     private void copyNow(Request request) throws IOException {
         EntryPath from = MoveHandler.source(request, FROM);
-        Entry source = namespace.find(from).orElseThrow(() -> new HttpException(400, "source file " + from + " does not exist"));
+        Entry source = namespace
+                .find(from)
+                .orElseThrow(() -> new HttpException(400, "source file " + from + " does not exist"));
         boolean isOnlyDirectory = EntryMode.isDirectory(source) && !FileReads.hasData(source);
         if (isOnlyDirectory) throw new HttpException(400, from + " is a directory; only files can be copied");
         PartialWrites.requirePlain(source);
@@ -100,18 +107,31 @@ final class CopyHandler {
             throws IOException, NamespaceException {
         writes.requireWritable(to);
         Optional<Entry> replaced = dataOnly ? namespace.find(to) : Optional.empty();
-        int ttlSeconds = replaced.isPresent() ? replaced.get().getAttributes().getTtlSec() : namespace.explicitTtlSeconds(from, source);
+        int ttlSeconds = replaced.isPresent()
+                ? replaced.get().getAttributes().getTtlSec()
+                : namespace.explicitTtlSeconds(from, source);
         // An entry without a TTL inherits one from the path rules, and its data must expire with it.
         Ttl ttl = ttlSeconds > 0 ? Ttl.covering(ttlSeconds) : namespace.dataTtl(to);
         long bytes = EntryContent.size(source);
-        WriteSpec terms = WriteSpec.of(source.getAttributes().getMime(), bytes).withTtl(ttl).with(WriteSpec.Inlining.ALLOWED);
+        WriteSpec terms = WriteSpec.of(source.getAttributes().getMime(), bytes)
+                .withTtl(ttl)
+                .with(WriteSpec.Inlining.ALLOWED);
         try (InputStream content = open(source, bytes)) {
-            files.write(to, content, terms, copy -> copy, copy -> namespace.edit(to, current -> {
-                Entry next = entry(source, copy, dataOnly ? current : Optional.empty(), ttlSeconds);
-                // The data must not expire before the entry.
-                if (next.getAttributes().getTtlSec() == ttlSeconds) return next;
-                throw new NamespaceException(Reason.BUSY, to + " was replaced concurrently; retry the request");
-            }, WriteOptions.DEFAULT.complete().onlyIf(mayReplace)));
+            files.write(
+                    to,
+                    content,
+                    terms,
+                    copy -> copy,
+                    copy -> namespace.edit(
+                            to,
+                            current -> {
+                                Entry next = entry(source, copy, dataOnly ? current : Optional.empty(), ttlSeconds);
+                                // The data must not expire before the entry.
+                                if (next.getAttributes().getTtlSec() == ttlSeconds) return next;
+                                throw new NamespaceException(
+                                        Reason.BUSY, to + " was replaced concurrently; retry the request");
+                            },
+                            WriteOptions.DEFAULT.complete().onlyIf(mayReplace)));
         }
     }
 
@@ -130,9 +150,14 @@ final class CopyHandler {
         Instant now = clock.instant();
         Entry template = keeps.orElse(source);
         FuseAttributes.Builder attributes = template.getAttributes().toBuilder()
-                .setMime(source.getAttributes().getMime()).setMd5(copy.md5()).setFileSize(copy.bytes())
+                .setMime(source.getAttributes().getMime())
+                .setMd5(copy.md5())
+                .setFileSize(copy.bytes())
                 .setCrtime(now.getEpochSecond())
-                .setMtime(now.getEpochSecond()).setMtimeNs(now.getNano()).setCtime(now.getEpochSecond()).setCtimeNs(now.getNano());
+                .setMtime(now.getEpochSecond())
+                .setMtimeNs(now.getNano())
+                .setCtime(now.getEpochSecond())
+                .setCtimeNs(now.getNano());
         if (keeps.isEmpty()) attributes.clearInode().setTtlSec(ttlSeconds);
         // The source may also be a directory, if something was stored below it. The copy is not.
         if (keeps.isEmpty() && EntryMode.isDirectory(source)) {
@@ -149,7 +174,9 @@ final class CopyHandler {
         Entry.Builder next = Entry.newBuilder().putAllExtended(headers);
         if (keeps.isPresent()) ContentAttributes.remove(next);
         return next.setAttributes(attributes)
-                .addAllChunks(copy.chunks()).setContent(copy.inline()).build();
+                .addAllChunks(copy.chunks())
+                .setContent(copy.inline())
+                .build();
     }
 
     /** Fails if the file's inode, modification time or size does not match the request's preconditions. */
@@ -162,7 +189,8 @@ final class CopyHandler {
     private static void require(Request request, String parameter, Optional<Entry> found, ToLongFunction<Entry> value) {
         String expected = request.parameter(parameter).orElse("");
         if (expected.isEmpty()) return;
-        boolean same = found.isPresent() && Long.toUnsignedString(value.applyAsLong(found.get())).equals(expected);
+        boolean same = found.isPresent()
+                && Long.toUnsignedString(value.applyAsLong(found.get())).equals(expected);
         if (!same) throw new HttpException(412, parameter + " does not match " + expected);
     }
 }

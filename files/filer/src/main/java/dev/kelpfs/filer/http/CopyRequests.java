@@ -14,8 +14,12 @@ final class CopyRequests {
     private final Cache<String, String> done;
 
     CopyRequests(Ticker ticker) {
-        this.done = Caffeine.newBuilder().maximumSize(MAX_CACHED).expireAfterWrite(TTL)
-                .ticker(ticker::nanos).executor(Runnable::run).build();
+        this.done = Caffeine.newBuilder()
+                .maximumSize(MAX_CACHED)
+                .expireAfterWrite(TTL)
+                .ticker(ticker::nanos)
+                .executor(Runnable::run)
+                .build();
     }
 
     /**

@@ -43,7 +43,8 @@ final class CorsPolicy {
     void addHeaders(Request request, Response response) {
         Optional<String> origin = request.header(HttpHeaderNames.ORIGIN).flatMap(this::allowedOrigin);
         if (origin.isEmpty()) return;
-        boolean requestsHeaders = request.header(HttpHeaderNames.ACCESS_CONTROL_REQUEST_HEADERS).isPresent();
+        boolean requestsHeaders =
+                request.header(HttpHeaderNames.ACCESS_CONTROL_REQUEST_HEADERS).isPresent();
         boolean isResumable = !resumablePath.isEmpty() && request.path().startsWith(resumablePath + "/");
         response.header(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin.get())
                 .header(HttpHeaderNames.ACCESS_CONTROL_ALLOW_CREDENTIALS, "true")

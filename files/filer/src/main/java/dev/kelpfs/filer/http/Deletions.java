@@ -36,7 +36,8 @@ final class Deletions {
             return Response.of(204);
         } catch (NamespaceException rejected) {
             if (rejected.reason() != NamespaceException.Reason.NOT_EMPTY) throw FilerErrors.of(rejected);
-            throw new HttpException(500, rejected.getMessage() + "; use ?recursive=true to delete it with its contents");
+            throw new HttpException(
+                    500, rejected.getMessage() + "; use ?recursive=true to delete it with its contents");
         }
     }
 }

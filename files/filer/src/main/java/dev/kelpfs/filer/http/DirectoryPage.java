@@ -23,7 +23,8 @@ import java.util.Deque;
  * and drop, sorting and confirmations.
  */
 final class DirectoryPage implements Listings.Output {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
     private static final long MAX_EPOCH_SECOND = 253_402_300_799L;
 
     private final TextSink out;
@@ -51,7 +52,8 @@ final class DirectoryPage implements Listings.Output {
 
     /** Writes the part of the page that precedes the entries. */
     DirectoryPage begin() throws IOException {
-        out.write(PageText.head(directory.isRoot() ? "Home" : directory.name())).write("""
+        out.write(PageText.head(directory.isRoot() ? "Home" : directory.name()))
+                .write("""
                 <header>
                 <nav aria-label="Path"><ol>%s</ol></nav>
                 <form class="filter" method="get">
@@ -81,24 +83,34 @@ final class DirectoryPage implements Listings.Output {
         else files++;
         bytes += size;
         String link = isDirectory ? address(path) : escaped(PercentCoding.encodePath(path.toString()));
-        Instant modified = Instant.ofEpochSecond(Math.clamp(entry.getAttributes().getMtime(), 0, MAX_EPOCH_SECOND));
+        Instant modified =
+                Instant.ofEpochSecond(Math.clamp(entry.getAttributes().getMtime(), 0, MAX_EPOCH_SECOND));
         out.write("""
                 <tr class="%s"><td><a href="%s">%3$s</a><td data-sort="%4$d">%5$s<td><time datetime="%6$s">%7$s</time>
                 <td><details><summary aria-label="Actions for %3$s"></summary><form method="post" action="%8$s">
                 <input type="hidden" name="name" value="%3$s"><input name="to" value="%3$s" required aria-label="New name">
                 <button name="do" value="rename">Rename</button>%9$s</form></details>
                 """.formatted(
-                        isDirectory ? "folder" : "file", link, escaped(path.name()), size, isDirectory ? "" : PageText.size(size), modified,
-                        TIME.format(modified), PageForms.action(directory),
-                        isDirectory && !deletesDirectories ? "" : "<button name=\"do\" value=\"delete\">Delete</button>"));
+                isDirectory ? "folder" : "file",
+                link,
+                escaped(path.name()),
+                size,
+                isDirectory ? "" : PageText.size(size),
+                modified,
+                TIME.format(modified),
+                PageForms.action(directory),
+                isDirectory && !deletesDirectories ? "" : "<button name=\"do\" value=\"delete\">Delete</button>"));
     }
 
     @Override
     public void end(String last, boolean hasMore) throws IOException {
         out.write("</tbody>\n</table>\n");
         if (directories + files == 0) {
-            out.write("<p class=\"empty\">" + (pattern.isEmpty() ? "This folder is empty. Upload a file or drop files onto this page."
-                    : "No matching names. <a href=\"" + address(directory) + "\">Show all</a>") + "</p>\n");
+            out.write("<p class=\"empty\">"
+                    + (pattern.isEmpty()
+                            ? "This folder is empty. Upload a file or drop files onto this page."
+                            : "No matching names. <a href=\"" + address(directory) + "\">Show all</a>")
+                    + "</p>\n");
         }
         if (hasMore) {
             String filter = pattern.isEmpty() ? "" : "&amp;namePattern=" + URLEncoder.encode(pattern, UTF_8);
@@ -106,14 +118,16 @@ final class DirectoryPage implements Listings.Output {
                     + URLEncoder.encode(last, UTF_8) + filter + "\">Next " + query.limit() + "</a></p>\n");
         }
         out.write("</main>\n<footer><span>" + count(directories, "folder") + count(files, "file") + PageText.size(bytes)
-                + "</span><span>Kelp " + KelpVersion.RELEASE + "</span></footer>\n</body>\n</html>\n").flush();
+                        + "</span><span>Kelp " + KelpVersion.RELEASE + "</span></footer>\n</body>\n</html>\n")
+                .flush();
     }
 
     private String breadcrumbs() {
         Deque<EntryPath> parents = new ArrayDeque<>();
         for (EntryPath path = directory; !path.isRoot(); path = path.parent()) parents.push(path);
         StringBuilder links = new StringBuilder("<li><a href=\"/\">Home</a>");
-        for (EntryPath path : parents) links.append("<li><a href=\"%s\">%s</a>".formatted(address(path), escaped(path.name())));
+        for (EntryPath path : parents)
+            links.append("<li><a href=\"%s\">%s</a>".formatted(address(path), escaped(path.name())));
         return links.toString();
     }
 

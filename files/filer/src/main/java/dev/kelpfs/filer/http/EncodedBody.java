@@ -24,12 +24,16 @@ final class EncodedBody {
      * @throws HttpException 400 if the data is not gzip; an empty file is allowed
      */
     static InputStream checked(InputStream in, UploadMetadata file) throws IOException {
-        String encoding = file.headers().getOrDefault(StoredHeaders.CONTENT_ENCODING, ByteString.EMPTY).toStringUtf8();
+        String encoding = file.headers()
+                .getOrDefault(StoredHeaders.CONTENT_ENCODING, ByteString.EMPTY)
+                .toStringUtf8();
         if (!encoding.equalsIgnoreCase("gzip")) return in;
         byte[] prefix = in.readNBytes(GZIP_MAGIC.length);
         boolean isGzip = prefix.length == GZIP_MAGIC.length && prefix[0] == GZIP_MAGIC[0] && prefix[1] == GZIP_MAGIC[1];
         if (prefix.length > 0 && !isGzip) {
-            throw new HttpException(400, "Content-Encoding is gzip, but the data is not compressed; nothing was stored; omit the header");
+            throw new HttpException(
+                    400,
+                    "Content-Encoding is gzip, but the data is not compressed; nothing was stored; omit the header");
         }
         PushbackInputStream all = new PushbackInputStream(in, GZIP_MAGIC.length);
         all.unread(prefix);

@@ -24,15 +24,21 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
     Entry file(WrittenContent content, UploadMetadata file, UploadOptions options) {
         return Entry.newBuilder()
                 .setAttributes(attributes(options.permissions())
-                        .setMime(file.mime()).setMd5(content.md5()).setFileSize(content.bytes())
+                        .setMime(file.mime())
+                        .setMd5(content.md5())
+                        .setFileSize(content.bytes())
                         .setTtlSec(options.ttlSeconds()))
-                .addAllChunks(content.chunks()).setContent(content.inline()).putAllExtended(file.headers())
+                .addAllChunks(content.chunks())
+                .setContent(content.inline())
+                .putAllExtended(file.headers())
                 .build();
     }
 
     Entry directory(int permissions) {
-        return Entry.newBuilder().setIsDirectory(true)
-                .setAttributes(attributes(EntryMode.DIRECTORY | permissions)).build();
+        return Entry.newBuilder()
+                .setIsDirectory(true)
+                .setAttributes(attributes(EntryMode.DIRECTORY | permissions))
+                .build();
     }
 
     /**
@@ -41,18 +47,23 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
      *
      * @throws NamespaceException if it is a directory or its content is stored inline
      */
-    Entry changed(EntryPath path, Optional<Entry> current, WrittenContent content, UploadMetadata file, UploadOptions options)
+    Entry changed(
+            EntryPath path, Optional<Entry> current, WrittenContent content, UploadMetadata file, UploadOptions options)
             throws NamespaceException {
         Entry existing = current.orElseGet(() -> file(WrittenContent.EMPTY, file, options));
         if (EntryMode.isDirectory(existing)) throw new NamespaceException(Reason.IS_DIRECTORY, path);
-        if (!existing.getContent().isEmpty()) throw new NamespaceException(Reason.INVALID, path + " has inline content");
+        if (!existing.getContent().isEmpty())
+            throw new NamespaceException(Reason.INVALID, path + " has inline content");
         boolean outlivesData = existing.getAttributes().getTtlSec() == 0 && options.ttlSeconds() > 0;
         if (outlivesData || EntryContent.isRemoteOnly(existing)) {
             throw new NamespaceException(Reason.BUSY, path + " was replaced concurrently; retry the request");
         }
         long end = EntryContent.size(existing);
         // The newest chunk wins, so the new one must be newer than all others even if the clock went backwards.
-        long newest = existing.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
+        long newest = existing.getChunksList().stream()
+                .mapToLong(FileChunk::getModifiedTsNs)
+                .max()
+                .orElse(0);
         Entry.Builder next = ContentAttributes.remove(existing.toBuilder()).putAllExtended(file.headers());
         for (FileChunk chunk : content.chunks()) {
             next.addChunks(chunk.toBuilder()
@@ -68,17 +79,25 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
     /** Moves inline content into chunks. The entry is left unchanged if its content was modified concurrently. */
     static Optional<Entry> moveToChunks(Optional<Entry> current, ByteString inline, WrittenContent moved) {
         return current.map(entry -> entry.getContent().equals(inline)
-                ? entry.toBuilder().clearContent().addAllChunks(moved.chunks()).build() : entry);
+                ? entry.toBuilder().clearContent().addAllChunks(moved.chunks()).build()
+                : entry);
     }
 
     private FuseAttributes.Builder attributes(int mode) {
-        FuseAttributes.Builder builder = FuseAttributes.newBuilder().setFileMode(mode).setUid(owner.uid()).setGid(owner.gid())
+        FuseAttributes.Builder builder = FuseAttributes.newBuilder()
+                .setFileMode(mode)
+                .setUid(owner.uid())
+                .setGid(owner.gid())
                 .setCrtime(now.getEpochSecond());
         touch(builder);
         return builder;
     }
 
     private void touch(FuseAttributes.Builder attributes) {
-        attributes.setMtime(now.getEpochSecond()).setMtimeNs(now.getNano()).setCtime(now.getEpochSecond()).setCtimeNs(now.getNano());
+        attributes
+                .setMtime(now.getEpochSecond())
+                .setMtimeNs(now.getNano())
+                .setCtime(now.getEpochSecond())
+                .setCtimeNs(now.getNano());
     }
 }

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 final class EntryJson {
     /** The first second of year 1 and the last second of year 9999. */
     private static final long MIN_EPOCH_SECOND = -62_135_596_800L;
+
     private static final long MAX_EPOCH_SECOND = 253_402_300_799L;
 
     private EntryJson() {}
@@ -45,7 +46,11 @@ final class EntryJson {
                 .put("Mime", attributes.getMime())
                 .put("TtlSec", attributes.getTtlSec())
                 .put("UserName", attributes.getUserName())
-                .raw("GroupNames", JsonText.arrayOrNull(attributes.getGroupNameList().stream().map(JsonText::quote).toList()))
+                .raw(
+                        "GroupNames",
+                        JsonText.arrayOrNull(attributes.getGroupNameList().stream()
+                                .map(JsonText::quote)
+                                .toList()))
                 .put("SymlinkTarget", attributes.getSymlinkTarget())
                 .raw("Md5", base64OrNull(attributes.getMd5()))
                 .put("FileSize", EntryContent.size(entry))
@@ -53,10 +58,13 @@ final class EntryJson {
                 .raw("Inode", Long.toUnsignedString(attributes.getInode()))
                 .raw("Extended", extended(entry));
         if (entry.getChunksCount() > 0) {
-            json.raw("chunks", JsonText.array(ChunkIds.withText(entry).getChunksList().stream().map(EntryJson::chunk).toList()));
+            json.raw(
+                    "chunks",
+                    JsonText.array(ChunkIds.withText(entry).getChunksList().stream()
+                            .map(EntryJson::chunk)
+                            .toList()));
         }
-        return json
-                .raw("HardLinkId", base64OrNull(entry.getHardLinkId()))
+        return json.raw("HardLinkId", base64OrNull(entry.getHardLinkId()))
                 .put("HardLinkCounter", entry.getHardLinkCounter())
                 .raw("Content", base64OrNull(entry.getContent()))
                 .raw("Remote", entry.hasRemoteEntry() ? remote(entry.getRemoteEntry()) : "null")
@@ -73,26 +81,33 @@ final class EntryJson {
 
     /** Serializes a chunk, omitting empty and zero fields. */
     private static String chunk(FileChunk chunk) {
-        JsonObject json = new JsonObject().putIfAny("file_id", chunk.getFileId()).putIfAny("offset", chunk.getOffset());
+        JsonObject json =
+                new JsonObject().putIfAny("file_id", chunk.getFileId()).putIfAny("offset", chunk.getOffset());
         if (chunk.getSize() != 0) json.raw("size", Long.toUnsignedString(chunk.getSize()));
         json.putIfAny("modified_ts_ns", chunk.getModifiedTsNs())
                 .putIfAny("e_tag", chunk.getETag())
                 .putIfAny("source_file_id", chunk.getSourceFileId());
         if (chunk.hasFid()) {
-            json.raw("fid", JsonObject.of(id -> id
-                    .put("volume_id", Integer.toUnsignedLong(chunk.getFid().getVolumeId()))
-                    .raw("file_key", Long.toUnsignedString(chunk.getFid().getFileKey()))
-                    .put("cookie", Integer.toUnsignedLong(chunk.getFid().getCookie()))));
+            json.raw(
+                    "fid",
+                    JsonObject.of(id -> id.put(
+                                    "volume_id",
+                                    Integer.toUnsignedLong(chunk.getFid().getVolumeId()))
+                            .raw(
+                                    "file_key",
+                                    Long.toUnsignedString(chunk.getFid().getFileKey()))
+                            .put("cookie", Integer.toUnsignedLong(chunk.getFid().getCookie()))));
         }
         json.putIfAny("cipher_key", base64(chunk.getCipherKey()));
         if (chunk.getIsCompressed()) json.put("is_compressed", true);
         if (chunk.getIsChunkManifest()) json.put("is_chunk_manifest", true);
-        return json.putIfAny("sse_type", chunk.getSseTypeValue()).putIfAny("sse_metadata", base64(chunk.getSseMetadata())).toString();
+        return json.putIfAny("sse_type", chunk.getSseTypeValue())
+                .putIfAny("sse_metadata", base64(chunk.getSseMetadata()))
+                .toString();
     }
 
     private static String remote(RemoteEntry remote) {
-        return JsonObject.of(json -> json
-                .putIfAny("storage_name", remote.getStorageName())
+        return JsonObject.of(json -> json.putIfAny("storage_name", remote.getStorageName())
                 .putIfAny("last_local_sync_ts_ns", remote.getLastLocalSyncTsNs())
                 .putIfAny("remote_e_tag", remote.getRemoteETag())
                 .putIfAny("remote_mtime", remote.getRemoteMtime())
@@ -103,7 +118,8 @@ final class EntryJson {
      * Formats a timestamp, clamped because the format allows only four-digit years and clients may have stored others.
      */
     private static String time(long seconds, int nanos) {
-        return Instant.ofEpochSecond(Math.clamp(seconds, MIN_EPOCH_SECOND, MAX_EPOCH_SECOND), nanos).toString();
+        return Instant.ofEpochSecond(Math.clamp(seconds, MIN_EPOCH_SECOND, MAX_EPOCH_SECOND), nanos)
+                .toString();
     }
 
     private static String base64(ByteString bytes) {

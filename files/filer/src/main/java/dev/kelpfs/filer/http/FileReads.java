@@ -56,11 +56,20 @@ final class FileReads {
     private final boolean exposesMetadata;
     /** Maximum rate of a single download; 0 for unlimited. */
     private final long bytesPerSecond;
+
     private final Ticker ticker;
 
     FileReads(
-            Namespace namespace, ChunkReader chunks, Optional<LocalVolumes> local, RemoteFiles remote, ChunkManifests manifests,
-            RangeResponses ranges, Listings listings, boolean exposesMetadata, long bytesPerSecond, Ticker ticker) {
+            Namespace namespace,
+            ChunkReader chunks,
+            Optional<LocalVolumes> local,
+            RemoteFiles remote,
+            ChunkManifests manifests,
+            RangeResponses ranges,
+            Listings listings,
+            boolean exposesMetadata,
+            long bytesPerSecond,
+            Ticker ticker) {
         this.bytesPerSecond = bytesPerSecond;
         this.ticker = ticker;
         this.local = local;
@@ -79,7 +88,8 @@ final class FileReads {
         if (found.isEmpty()) return Response.of(404);
         Entry entry = found.get();
         if (BooleanParameter.of(request, "metadata").orElse(false)) return metadata(request, target, entry);
-        boolean isListing = EntryMode.isDirectory(entry) && (target.isDirectory() || !hasData(entry) || Listings.wantsJson(request));
+        boolean isListing = EntryMode.isDirectory(entry)
+                && (target.isDirectory() || !hasData(entry) || Listings.wantsJson(request));
         return isListing ? listings.respond(request, target.path()) : content(request, target.path(), entry);
     }
 
@@ -97,7 +107,8 @@ final class FileReads {
         Request request = exchange.request();
         EntryPath path = RequestPath.of(request).path();
         Optional<Entry> found = namespace.findForReadersNow(path);
-        if (found.isEmpty() || EntryMode.isDirectory(found.get()) || RemoteFiles.isRemoteOnly(found.get())) return false;
+        if (found.isEmpty() || EntryMode.isDirectory(found.get()) || RemoteFiles.isRemoteOnly(found.get()))
+            return false;
         Entry entry = found.get();
         if (EntryContent.isEncryptedByGateway(entry)) return false;
         String tag = tag(entry);
@@ -107,21 +118,28 @@ final class FileReads {
             return true;
         }
         Consumer<Response> headers = response -> addHeaders(response, path, entry, tag, ResponseOptions.NONE);
-        if (entry.getChunksCount() == 0 && EntryContent.size(entry) == entry.getContent().size()) {
+        if (entry.getChunksCount() == 0
+                && EntryContent.size(entry) == entry.getContent().size()) {
             ByteBuf content = Unpooled.wrappedBuffer(entry.getContent().asReadOnlyByteBuffer());
             exchange.respond(ranges.of(request, content, exchange.allocator(), headers));
             return true;
         }
         Optional<FileId> chunk = local.isPresent()
-                ? LocalContent.onlyChunk(entry.getChunksList(), EntryContent.size(entry)) : Optional.empty();
+                ? LocalContent.onlyChunk(entry.getChunksList(), EntryContent.size(entry))
+                : Optional.empty();
         if (chunk.isEmpty()) return false;
-        local.get().read(exchange, chunk.get(), data -> {
-            if (data.readableBytes() == EntryContent.size(entry)) {
-                return Optional.of(ranges.of(request, data, exchange.allocator(), headers));
-            }
-            data.release();
-            return Optional.empty();
-        }, this::read);
+        local.get()
+                .read(
+                        exchange,
+                        chunk.get(),
+                        data -> {
+                            if (data.readableBytes() == EntryContent.size(entry)) {
+                                return Optional.of(ranges.of(request, data, exchange.allocator(), headers));
+                            }
+                            data.release();
+                            return Optional.empty();
+                        },
+                        this::read);
         return true;
     }
 
@@ -129,14 +147,20 @@ final class FileReads {
         if (!exposesMetadata) throw new HttpException(403, "ui is disabled");
         boolean resolves = BooleanParameter.of(request, "resolveManifest").orElse(false);
         Entry shown = resolves
-                ? entry.toBuilder().clearChunks().addAllChunks(manifests.resolve(entry.getChunksList(), 0, Long.MAX_VALUE)).build()
+                ? entry.toBuilder()
+                        .clearChunks()
+                        .addAllChunks(manifests.resolve(entry.getChunksList(), 0, Long.MAX_VALUE))
+                        .build()
                 : entry;
         return JsonResponses.of(request, 200, EntryJson.of(target.path(), shown));
     }
 
     private Response content(Request request, EntryPath path, Entry entry) throws IOException, InterruptedException {
         if (EntryContent.isEncryptedByGateway(entry)) {
-            throw new HttpException(403, path + " is encrypted by the S3 gateway and can only be read through it;" + " use ?metadata=true to view its entry");
+            throw new HttpException(
+                    403,
+                    path + " is encrypted by the S3 gateway and can only be read through it;"
+                            + " use ?metadata=true to view its entry");
         }
         String tag = tag(entry);
         Optional<Response> preconditionResponse = preconditionResponse(request, entry, tag);
@@ -160,13 +184,15 @@ final class FileReads {
         };
     }
 
-    private static void addHeaders(Response response, EntryPath path, Entry entry, String tag, ResponseOptions options) {
+    private static void addHeaders(
+            Response response, EntryPath path, Entry entry, String tag, ResponseOptions options) {
         withEtag(response, tag);
         ContentHeaders.lastModified(response, entry.getAttributes().getMtime());
         stored(response, entry, options);
         ContentHeaders.typeAndName(response, path.name(), entry.getAttributes().getMime(), options);
         // Never sniff the type from the data, or browsers would render uploaded files as web pages.
-        if (response.header(HttpHeaderNames.CONTENT_TYPE).isEmpty()) response.header(HttpHeaderNames.CONTENT_TYPE, OCTET_STREAM);
+        if (response.header(HttpHeaderNames.CONTENT_TYPE).isEmpty())
+            response.header(HttpHeaderNames.CONTENT_TYPE, OCTET_STREAM);
     }
 
     private ContentSource source(EntryPath path, Entry entry) {
@@ -175,11 +201,15 @@ final class FileReads {
         if (!inline.isEmpty() && entry.getChunksCount() == 0) return new InMemoryContent(inline.toByteArray());
         if (RemoteFiles.isRemoteOnly(entry)) {
             return new ChunkedContent(
-                    (offset, length) -> remote.open(path, entry, offset, length), entry.getRemoteEntry().getRemoteSize());
+                    (offset, length) -> remote.open(path, entry, offset, length),
+                    entry.getRemoteEntry().getRemoteSize());
         }
-        ContentSource streamed = new ChunkedContent((offset, length) -> chunks.open(entry.getChunksList(), offset, length), bytes);
+        ContentSource streamed =
+                new ChunkedContent((offset, length) -> chunks.open(entry.getChunksList(), offset, length), bytes);
         boolean hasManifest = entry.getChunksList().stream().anyMatch(FileChunk::getIsChunkManifest);
-        return local.isEmpty() || hasManifest ? streamed : new LocalContent(entry.getChunksList(), local.get(), streamed, chunks.reads());
+        return local.isEmpty() || hasManifest
+                ? streamed
+                : new LocalContent(entry.getChunksList(), local.get(), streamed, chunks.reads());
     }
 
     private static Response withEtag(Response response, String tag) {

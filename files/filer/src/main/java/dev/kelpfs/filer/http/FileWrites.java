@@ -44,8 +44,16 @@ final class FileWrites {
     private final InstantSource clock;
 
     FileWrites(
-            Namespace namespace, RemoteFiles remote, FileWriter files, BucketPaths buckets, ManifestWriter manifestWriter, SmallChunkMerger chunkMerger,
-            Supplier<PathRules> rules, TokenGuard tokens, HttpSettings.Owner owner, InstantSource clock) {
+            Namespace namespace,
+            RemoteFiles remote,
+            FileWriter files,
+            BucketPaths buckets,
+            ManifestWriter manifestWriter,
+            SmallChunkMerger chunkMerger,
+            Supplier<PathRules> rules,
+            TokenGuard tokens,
+            HttpSettings.Owner owner,
+            InstantSource clock) {
         this.namespace = namespace;
         this.remote = remote;
         this.files = files;
@@ -61,7 +69,7 @@ final class FileWrites {
     /** Validates stored content before its entry is written. */
     @FunctionalInterface
     interface Check {
-        Check NONE = () -> { };
+        Check NONE = () -> {};
 
         /**
          * Runs the check.
@@ -82,13 +90,21 @@ final class FileWrites {
      * @throws IOException if reading the stream or storing the content fails
      */
     Written write(
-            Request request, EntryPath path, InputStream in, long expectedBytes, UploadMetadata file, UploadOptions requested, Check check)
+            Request request,
+            EntryPath path,
+            InputStream in,
+            long expectedBytes,
+            UploadMetadata file,
+            UploadOptions requested,
+            Check check)
             throws IOException {
         requireWritable(path);
         requireValidCollection(path, requested);
         Precondition conditions = conditions(request, path, requested);
         checkEarly(conditions, path);
-        Optional<Entry> current = requested.isPartial() ? namespace.find(path).filter(entry -> !EntryMode.isDirectory(entry)) : Optional.empty();
+        Optional<Entry> current = requested.isPartial()
+                ? namespace.find(path).filter(entry -> !EntryMode.isDirectory(entry))
+                : Optional.empty();
         if (current.isPresent()) {
             PartialWrites.require(current.get(), file, requested);
             remote.ensureLocal(path, current.get());
@@ -96,16 +112,21 @@ final class FileWrites {
         UploadOptions options = requested.withTtl(effectiveTtl(path, requested, current));
         InputStream content = InlineBody.checked(EncodedBody.checked(in, file), options);
         try {
-            return files.write(path, content, options.terms(file.mime(), expectedBytes), stored -> {
-                file.check(stored.md5());
-                check.run();
-                return stored;
-            }, stored -> {
-                Entry entry = commit(path, stored, file, options, conditions);
-                if (options.isPartial()) chunkMerger.written(path, entry);
-                manifestWriter.written(path, entry);
-                return new Written(entry, stored);
-            });
+            return files.write(
+                    path,
+                    content,
+                    options.terms(file.mime(), expectedBytes),
+                    stored -> {
+                        file.check(stored.md5());
+                        check.run();
+                        return stored;
+                    },
+                    stored -> {
+                        Entry entry = commit(path, stored, file, options, conditions);
+                        if (options.isPartial()) chunkMerger.written(path, entry);
+                        manifestWriter.written(path, entry);
+                        return new Written(entry, stored);
+                    });
         } catch (NamespaceException rejected) {
             throw FilerErrors.of(rejected);
         }
@@ -120,7 +141,10 @@ final class FileWrites {
         String collection = options.place().collection();
         Optional<String> bucket = buckets.of(path);
         if (bucket.isPresent() && !collection.isEmpty() && !collection.equals(bucket.get())) {
-            throw new HttpException(400, "bucket " + bucket.get() + " stores its data in the collection of the same name, not in " + collection + "; nothing was stored; omit the collection parameter");
+            throw new HttpException(
+                    400,
+                    "bucket " + bucket.get() + " stores its data in the collection of the same name, not in "
+                            + collection + "; nothing was stored; omit the collection parameter");
         }
     }
 
@@ -133,7 +157,11 @@ final class FileWrites {
         if (target.isDirectory()) return true;
         Optional<Entry> found = namespace.find(target.path()).filter(EntryMode::isDirectory);
         if (found.filter(FileReads::hasData).isPresent()) {
-            throw new HttpException(409, target.path() + " is both a file and a directory, because something was stored below it; nothing was changed;" + " add a trailing slash to store a file inside it, or delete the directory to replace the file");
+            throw new HttpException(
+                    409,
+                    target.path()
+                            + " is both a file and a directory, because something was stored below it; nothing was changed;"
+                            + " add a trailing slash to store a file inside it, or delete the directory to replace the file");
         }
         return found.isPresent();
     }
@@ -144,11 +172,14 @@ final class FileWrites {
      * @param tags the {@code Seaweed-} headers to store with it
      * @throws HttpException 409 if the path already exists
      */
-    Entry createDirectory(EntryPath path, UploadOptions options, Map<String, ByteString> tags, Precondition conditions) throws IOException {
+    Entry createDirectory(EntryPath path, UploadOptions options, Map<String, ByteString> tags, Precondition conditions)
+            throws IOException {
         try {
             WriteOptions commitOptions = writeOptions(path, options).onlyIf(conditions.and(Precondition.ABSENT));
             Entry directory = new EntryFactory(owner, clock.instant()).directory(options.directoryPermissions());
-            return namespace.create(path, directory.toBuilder().putAllExtended(tags).build(), commitOptions).entry();
+            return namespace
+                    .create(path, directory.toBuilder().putAllExtended(tags).build(), commitOptions)
+                    .entry();
         } catch (NamespaceException rejected) {
             throw FilerErrors.of(rejected);
         }
@@ -158,7 +189,8 @@ final class FileWrites {
     void requireWritable(EntryPath path) throws IOException {
         tokens.requireReplaceable(path);
         PathConf rule = rules.get().at(path);
-        if (rule.getReadOnly()) throw new HttpException(507, "read only: " + rules.get().describeReadOnly(rule));
+        if (rule.getReadOnly())
+            throw new HttpException(507, "read only: " + rules.get().describeReadOnly(rule));
         try {
             namespace.requireBucketName(path);
             namespace.requireNoVersions(path);
@@ -167,7 +199,8 @@ final class FileWrites {
         }
         if (!rule.getWorm()) return;
         Optional<Entry> current = namespace.find(path);
-        boolean isWriteOnce = current.isPresent() && rules.get().isWriteOnce(path, current.get(), clock.instant().getEpochSecond());
+        boolean isWriteOnce = current.isPresent()
+                && rules.get().isWriteOnce(path, current.get(), clock.instant().getEpochSecond());
         if (isWriteOnce) throw new HttpException(403, "operation not permitted: " + path + " is write-once");
     }
 
@@ -178,10 +211,14 @@ final class FileWrites {
 
     /** Returns the TTL to apply: the existing file's for a partial write, otherwise the requested or default TTL. */
     private Ttl effectiveTtl(EntryPath path, UploadOptions options, Optional<Entry> current) throws IOException {
-        if (current.isPresent()) return Ttl.covering(Math.max(0, current.get().getAttributes().getTtlSec()));
+        if (current.isPresent())
+            return Ttl.covering(Math.max(0, current.get().getAttributes().getTtlSec()));
         Ttl pathTtl = defaultTtl(path);
         if (options.ttl().filter(Ttl::isNone).isPresent() && !pathTtl.isNone()) {
-            throw new HttpException(400, "ttl=0: a path rule (fs.configure) expires files at " + path + " after " + pathTtl + "; nothing was stored; store the file elsewhere or change the rule");
+            throw new HttpException(
+                    400,
+                    "ttl=0: a path rule (fs.configure) expires files at " + path + " after " + pathTtl
+                            + "; nothing was stored; store the file elsewhere or change the rule");
         }
         return options.ttl().orElse(pathTtl);
     }
@@ -191,19 +228,30 @@ final class FileWrites {
             throws NamespaceException, IOException {
         EntryFactory edits = new EntryFactory(owner, clock.instant());
         WriteOptions commitOptions = writeOptions(path, options).complete().onlyIf(conditions);
-        if (!options.isPartial()) return namespace.create(path, edits.file(content, file, options), commitOptions).entry();
-        Optional<Entry> inline = namespace.find(path).filter(entry -> !entry.getContent().isEmpty());
-        if (inline.isEmpty()) return namespace.edit(path, current -> edits.changed(path, current, content, file, options), commitOptions).entry();
+        if (!options.isPartial())
+            return namespace
+                    .create(path, edits.file(content, file, options), commitOptions)
+                    .entry();
+        Optional<Entry> inline =
+                namespace.find(path).filter(entry -> !entry.getContent().isEmpty());
+        if (inline.isEmpty())
+            return namespace
+                    .edit(path, current -> edits.changed(path, current, content, file, options), commitOptions)
+                    .entry();
         // Inline content cannot be partially updated, so move it to a volume in the same step.
         ByteString known = inline.get().getContent();
-        return files.write(path, known.newInput(), options.appending().terms(file.mime(), known.size()), moved -> moved, moved -> {
-            EntryEdit edit = current -> edits.changed(path, EntryFactory.moveToChunks(current, known, moved), content, file, options);
-            return namespace.edit(path, edit, commitOptions).entry();
-        });
+        return files.write(
+                path, known.newInput(), options.appending().terms(file.mime(), known.size()), moved -> moved, moved -> {
+                    EntryEdit edit = current -> edits.changed(
+                            path, EntryFactory.moveToChunks(current, known, moved), content, file, options);
+                    return namespace.edit(path, edit, commitOptions).entry();
+                });
     }
 
     private WriteOptions writeOptions(EntryPath path, UploadOptions options) {
-        return options.isSynced().orElse(rules.get().at(path).getFsync()) ? WriteOptions.DEFAULT.durably() : WriteOptions.DEFAULT;
+        return options.isSynced().orElse(rules.get().at(path).getFsync())
+                ? WriteOptions.DEFAULT.durably()
+                : WriteOptions.DEFAULT;
     }
 
     /** Checks the preconditions before reading the body, to avoid transferring a large file only to reject it. */

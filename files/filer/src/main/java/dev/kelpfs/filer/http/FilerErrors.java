@@ -2,9 +2,9 @@ package dev.kelpfs.filer.http;
 
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.core.ConflictingStateException;
-import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.RequestBodyException;
+import dev.kelpfs.namespace.NamespaceException;
 import java.io.IOException;
 
 /**
@@ -36,12 +36,14 @@ final class FilerErrors {
      */
     static Throwable explained(Throwable failure) {
         return switch (failure) {
-            case KelpException clusterError -> new HttpException(
-                    switch (clusterError.reason()) {
-                        case UNAVAILABLE -> 503;
-                        case NO_SPACE -> 507;
-                        case OTHER -> 500;
-                    }, String.valueOf(clusterError.getMessage()));
+            case KelpException clusterError ->
+                new HttpException(
+                        switch (clusterError.reason()) {
+                            case UNAVAILABLE -> 503;
+                            case NO_SPACE -> 507;
+                            case OTHER -> 500;
+                        },
+                        String.valueOf(clusterError.getMessage()));
             case RequestBodyException body -> body;
             case ConflictingStateException state -> new HttpException(409, String.valueOf(state.getMessage()));
             case IOException database -> new HttpException(500, String.valueOf(database.getMessage()));
@@ -54,19 +56,24 @@ final class FilerErrors {
      * is logged.
      */
     static Throwable explainedToReaders(Throwable failure) {
-        if (failure instanceof ConflictingStateException state) return new HttpException(409, String.valueOf(state.getMessage()));
+        if (failure instanceof ConflictingStateException state)
+            return new HttpException(409, String.valueOf(state.getMessage()));
         if (!(failure instanceof KelpException clusterError)) return failure;
         int status = clusterError.httpStatus().orElse(0);
         boolean isOverload = status == 429 || status == 503;
-        boolean isTransient = isOverload || clusterError.reason() == KelpException.Reason.UNAVAILABLE || clusterError.getCause() instanceof IOException;
-        return isTransient ? new HttpException(503, "the servers storing this file are currently unreachable; try again later")
+        boolean isTransient = isOverload
+                || clusterError.reason() == KelpException.Reason.UNAVAILABLE
+                || clusterError.getCause() instanceof IOException;
+        return isTransient
+                ? new HttpException(503, "the servers storing this file are currently unreachable; try again later")
                 : new HttpException(500, "failed to read the file data; see the filer log for details");
     }
 
     /** Like {@link #of}, but for a move or copy, where invalid requests map to 400. */
     static HttpException ofMove(NamespaceException rejected) {
         return switch (rejected.reason()) {
-            case NOT_FOUND, IS_DIRECTORY, IS_FILE, NOT_EMPTY, INVALID -> new HttpException(400, String.valueOf(rejected.getMessage()));
+            case NOT_FOUND, IS_DIRECTORY, IS_FILE, NOT_EMPTY, INVALID ->
+                new HttpException(400, String.valueOf(rejected.getMessage()));
             case ALREADY_EXISTS, NAME_TOO_LONG, PRECONDITION_FAILED, WRITE_ONCE, READ_ONLY, BUSY -> of(rejected);
         };
     }

@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /** The HTTP routes of a filer. Source: docs/protocol/filer-http.md, Requests. */
 public final class FilerRoutes {
@@ -59,47 +58,93 @@ public final class FilerRoutes {
     private FilerRoutes(Parts parts) {
         HttpSettings settings = parts.settings;
         this.tokens = new TokenGuard(parts.access);
-        SmallChunkMerger small = new SmallChunkMerger(parts.namespace, parts.reader, parts.files, settings, parts.clock);
+        SmallChunkMerger small =
+                new SmallChunkMerger(parts.namespace, parts.reader, parts.files, settings, parts.clock);
         FileWrites writes = new FileWrites(
-                parts.namespace, parts.remote, parts.files, parts.buckets, parts.manifestWriter, small, parts.rules, tokens,
-                settings.owner(), parts.clock);
+                parts.namespace,
+                parts.remote,
+                parts.files,
+                parts.buckets,
+                parts.manifestWriter,
+                small,
+                parts.rules,
+                tokens,
+                settings.owner(),
+                parts.clock);
         this.reads = new FileReads(
-                parts.namespace, parts.reader, parts.local, parts.remote, parts.manifests,
-                new RangeResponses(RangeRules.STANDARD, parts.random), new Listings(parts.namespace, settings.listing()),
-                settings.listing().exposesMetadata(), settings.transfers().downloadBytesPerSecond(), parts.ticker);
+                parts.namespace,
+                parts.reader,
+                parts.local,
+                parts.remote,
+                parts.manifests,
+                new RangeResponses(RangeRules.STANDARD, parts.random),
+                new Listings(parts.namespace, settings.listing()),
+                settings.listing().exposesMetadata(),
+                settings.transfers().downloadBytesPerSecond(),
+                parts.ticker);
         this.uploads = new UploadRequests(writes, settings.chunkBytes());
         this.moves = new MoveHandler(parts.namespace, tokens);
         this.copies = new CopyHandler(
-                parts.namespace, parts.reader, parts.remote, parts.files, writes, new CopyRequests(parts.ticker), parts.clock);
+                parts.namespace,
+                parts.reader,
+                parts.remote,
+                parts.files,
+                writes,
+                new CopyRequests(parts.ticker),
+                parts.clock);
         this.deletions = new Deletions(parts.namespace, settings.deletesRecursively());
         this.tags = new TagRequests(parts.namespace);
         this.proxy = parts.proxy;
         this.limits = new UploadLimits(settings.transfers());
         this.limited = limits.limiting(this::respond);
-        this.origins = new CorsPolicy(settings.allowedOrigins(), READ_WRITE_METHODS, settings.resumable().path());
+        this.origins = new CorsPolicy(
+                settings.allowedOrigins(),
+                READ_WRITE_METHODS,
+                settings.resumable().path());
         this.forms = new PageForms(
-                parts.namespace, uploads, writes, tokens, settings.chunkBytes(), settings.listing().deletesDirectories());
-        TusUploads resumable = new TusUploads(parts.namespace, parts.files, parts.manifestWriter, settings, parts.clock);
-        this.tus = settings.resumable().path().isEmpty() ? Optional.empty()
+                parts.namespace,
+                uploads,
+                writes,
+                tokens,
+                settings.chunkBytes(),
+                settings.listing().deletesDirectories());
+        TusUploads resumable =
+                new TusUploads(parts.namespace, parts.files, parts.manifestWriter, settings, parts.clock);
+        this.tus = settings.resumable().path().isEmpty()
+                ? Optional.empty()
                 : Optional.of(new TusHandler(settings.resumable(), resumable, writes, tokens, parts.random));
     }
 
     /** The components used by the handlers. They are owned by the server. */
     public record Parts(
-            Supplier<Optional<String>> readiness, Namespace namespace, FileWriter files, ChunkReader reader, Optional<LocalVolumes> local,
-            RemoteFiles remote, ChunkManifests manifests, ManifestWriter manifestWriter, ChunkProxy proxy, Supplier<PathRules> rules,
-            BucketPaths buckets, HttpSettings settings, AccessControl access, InstantSource clock, Ticker ticker,
+            Supplier<Optional<String>> readiness,
+            Namespace namespace,
+            FileWriter files,
+            ChunkReader reader,
+            Optional<LocalVolumes> local,
+            RemoteFiles remote,
+            ChunkManifests manifests,
+            ManifestWriter manifestWriter,
+            ChunkProxy proxy,
+            Supplier<PathRules> rules,
+            BucketPaths buckets,
+            HttpSettings settings,
+            AccessControl access,
+            InstantSource clock,
+            Ticker ticker,
             RandomGenerator random) {}
 
     public static Routes of(Parts parts) {
         FilerRoutes routes = new FilerRoutes(parts);
         HealthCheck health = new HealthCheck(parts.namespace);
-        Routes.Builder all = Routes.builder().cleanPaths()
+        Routes.Builder all = Routes.builder()
+                .cleanPaths()
                 .get("/healthz", EventLoopHandler.blocking(health::respond))
                 .get("/readyz", EventLoopHandler.blocking(request -> health.ready(request, parts.readiness)));
         PageFiles.addTo(all);
         String tusPath = parts.settings.resumable().path();
-        routes.tus.ifPresent(tus -> all.named(tusPath, "/.tus").named(tusPath + "/", "/.tus/")
+        routes.tus.ifPresent(tus -> all.named(tusPath, "/.tus")
+                .named(tusPath + "/", "/.tus/")
                 .anyPrefix(tusPath + "/", EventLoopHandler.blocking(routes.limits.limiting(tus::respond)))
                 .any(tusPath, exchange -> exchange.respond(Response.of(307).header("Location", tusPath + "/"))));
         return all.fallback(routes::start).build();
@@ -108,26 +153,34 @@ public final class FilerRoutes {
     /** Returns the routes of the read-only port, which serves neither chunks nor uploads. */
     public static Routes readOnly(Parts parts) {
         FilerRoutes routes = new FilerRoutes(parts);
-        Routes.Builder all = Routes.builder().cleanPaths()
+        Routes.Builder all = Routes.builder()
+                .cleanPaths()
                 .get("/healthz", EventLoopHandler.blocking(new HealthCheck(parts.namespace)::respond));
         PageFiles.addTo(all);
         return all.fallback(EventLoopHandler.blocking(request -> {
-                    boolean isAllowed = request.isRead() || request.method().name().equals("OPTIONS");
+                    boolean isAllowed =
+                            request.isRead() || request.method().name().equals("OPTIONS");
                     if (isAllowed) return routes.dispatch(request);
                     throw new HttpException(405, "this port is read-only");
-                })).build();
+                }))
+                .build();
     }
 
     /**
      * Returns options that add CORS headers and error messages to all responses on a port, and record request metrics.
      */
     public static HttpServerOptions decorate(HttpServerOptions options, HttpSettings settings, RequestMetrics metrics) {
-        CorsPolicy origins = new CorsPolicy(settings.allowedOrigins(), READ_WRITE_METHODS, settings.resumable().path());
+        CorsPolicy origins = new CorsPolicy(
+                settings.allowedOrigins(),
+                READ_WRITE_METHODS,
+                settings.resumable().path());
         ExchangeObserver inner = options.observer();
         ErrorResponses defaults = options.errors();
-        HttpServerOptions explained = options.withErrors((request, failure) ->
-                defaults.responseTo(request, request.isRead() ? FilerErrors.explainedToReaders(failure) : FilerErrors.explained(failure)))
-                .withAllowedOrigins(origin -> !origin.isEmpty() && settings.allowedOrigins().contains(origin));
+        HttpServerOptions explained = options.withErrors((request, failure) -> defaults.responseTo(
+                        request,
+                        request.isRead() ? FilerErrors.explainedToReaders(failure) : FilerErrors.explained(failure)))
+                .withAllowedOrigins(
+                        origin -> !origin.isEmpty() && settings.allowedOrigins().contains(origin));
         return explained.withObserver(new ExchangeObserver() {
             @Override
             public void responding(Request request, Response response) {
@@ -146,7 +199,8 @@ public final class FilerRoutes {
     /** Serves small file reads on the event loop and offloads everything else to a thread that may block. */
     private void start(Exchange exchange) throws IOException {
         Request request = exchange.request();
-        boolean isPlainRead = HttpMethod.GET.equals(request.method()) && request.rawQuery().isEmpty() && origins.admits(request);
+        boolean isPlainRead =
+                HttpMethod.GET.equals(request.method()) && request.rawQuery().isEmpty() && origins.admits(request);
         if (isPlainRead) {
             authorize(request);
             if (reads.readNow(exchange)) return;
@@ -161,7 +215,8 @@ public final class FilerRoutes {
     }
 
     private Response respond(Request request) throws IOException, InterruptedException {
-        boolean isForChunk = request.path().equals("/") && request.parameter(ChunkProxy.PARAMETER).isPresent()
+        boolean isForChunk = request.path().equals("/")
+                && request.parameter(ChunkProxy.PARAMETER).isPresent()
                 && !request.method().name().equals("OPTIONS");
         return isForChunk ? chunk(request) : dispatch(request);
     }
@@ -216,7 +271,10 @@ public final class FilerRoutes {
     /** Rejects a request body, which would be discarded although the client may have meant to store it. */
     private static void requireNoContent(Request request, String operation) {
         if (request.contentLength() == 0) return;
-        throw new HttpException(400, operation + " request must not have a body; nothing was changed; to upload a file, omit these parameters");
+        throw new HttpException(
+                400,
+                operation
+                        + " request must not have a body; nothing was changed; to upload a file, omit these parameters");
     }
 
     private Response delete(Request request) throws IOException {

@@ -21,12 +21,28 @@ import java.util.OptionalInt;
  * @param transfers upload and download limits
  */
 public record HttpSettings(
-        int chunkBytes, int inlineBelowBytes, boolean encryptsData, Owner owner, Listing listing, boolean deletesRecursively,
-        List<String> allowedOrigins, OptionalInt readOnlyPort, Resumable resumable, Transfers transfers) {
+        int chunkBytes,
+        int inlineBelowBytes,
+        boolean encryptsData,
+        Owner owner,
+        Listing listing,
+        boolean deletesRecursively,
+        List<String> allowedOrigins,
+        OptionalInt readOnlyPort,
+        Resumable resumable,
+        Transfers transfers) {
     /** The defaults of {@code weed filer}. Files are owned by root. */
     public static final HttpSettings DEFAULT = new HttpSettings(
-            4 << 20, 0, false, new Owner(0, 0), new Listing(100_000, true, true, true), false, List.of(), OptionalInt.empty(),
-            new Resumable("/.tus", 5120L << 20, Duration.ofDays(1)), Transfers.UNLIMITED);
+            4 << 20,
+            0,
+            false,
+            new Owner(0, 0),
+            new Listing(100_000, true, true, true),
+            false,
+            List.of(),
+            OptionalInt.empty(),
+            new Resumable("/.tus", 5120L << 20, Duration.ofDays(1)),
+            Transfers.UNLIMITED);
 
     /** User id and group id. */
     public record Owner(int uid, int gid) {}
@@ -57,9 +73,13 @@ public record HttpSettings(
 
         public Resumable {
             boolean isValid = path.isEmpty() || (path.startsWith("/") && path.length() > 1 && !path.endsWith("/"));
-            if (!isValid) throw new IllegalArgumentException("tusBasePath must be empty or a path such as /.tus, got \"" + path + "\"");
-            if (maxBytes < 1) throw new IllegalArgumentException("tusMaxSizeMB must be at least 1, got " + maxBytes + " bytes");
-            if (idleTimeout.toSeconds() < 1) throw new IllegalArgumentException("tusSessionExpiry must be at least 1s, got " + idleTimeout);
+            if (!isValid)
+                throw new IllegalArgumentException(
+                        "tusBasePath must be empty or a path such as /.tus, got \"" + path + "\"");
+            if (maxBytes < 1)
+                throw new IllegalArgumentException("tusMaxSizeMB must be at least 1, got " + maxBytes + " bytes");
+            if (idleTimeout.toSeconds() < 1)
+                throw new IllegalArgumentException("tusSessionExpiry must be at least 1s, got " + idleTimeout);
         }
     }
 
@@ -76,7 +96,8 @@ public record HttpSettings(
 
     public HttpSettings {
         allowedOrigins = List.copyOf(allowedOrigins);
-        if (chunkBytes < 1) throw new IllegalArgumentException("maxMB must be at least 1, got " + chunkBytes + " bytes");
+        if (chunkBytes < 1)
+            throw new IllegalArgumentException("maxMB must be at least 1, got " + chunkBytes + " bytes");
     }
 
     /** Returns the settings that apply to all files, regardless of the writer. */
@@ -87,14 +108,30 @@ public record HttpSettings(
     /** Returns a copy with a different chunk size. */
     public HttpSettings withChunksOf(int bytes) {
         return new HttpSettings(
-                bytes, inlineBelowBytes, encryptsData, owner, listing, deletesRecursively, allowedOrigins, readOnlyPort, resumable,
+                bytes,
+                inlineBelowBytes,
+                encryptsData,
+                owner,
+                listing,
+                deletesRecursively,
+                allowedOrigins,
+                readOnlyPort,
+                resumable,
                 transfers);
     }
 
     /** Returns a copy with different transfer limits. */
     public HttpSettings withTransfers(Transfers changed) {
         return new HttpSettings(
-                chunkBytes, inlineBelowBytes, encryptsData, owner, listing, deletesRecursively, allowedOrigins, readOnlyPort, resumable,
+                chunkBytes,
+                inlineBelowBytes,
+                encryptsData,
+                owner,
+                listing,
+                deletesRecursively,
+                allowedOrigins,
+                readOnlyPort,
+                resumable,
                 changed);
     }
 }

@@ -30,6 +30,7 @@ final class InlineBody extends FilterInputStream {
         int count = in.read(to, offset, length);
         bytes += Math.max(0, count);
         if (bytes < WriteSpec.MAX_INLINE_BYTES) return count;
-        throw new HttpException(413, "saveInside applies only to new files smaller than " + WriteSpec.MAX_INLINE_BYTES + " bytes");
+        throw new HttpException(
+                413, "saveInside applies only to new files smaller than " + WriteSpec.MAX_INLINE_BYTES + " bytes");
     }
 }

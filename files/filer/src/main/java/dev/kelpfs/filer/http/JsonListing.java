@@ -41,13 +41,18 @@ final class JsonListing implements Listings.Output {
         if (isEmpty) begin().write("[]");
         else out.write(pretty ? "\n  ]" : "]");
         JsonObject rest = new JsonObject()
-                .put("Limit", query.limit()).put("LastFileName", last).put("ShouldDisplayLoadMore", hasMore).put("EmptyFolder", isEmpty);
+                .put("Limit", query.limit())
+                .put("LastFileName", last)
+                .put("ShouldDisplayLoadMore", hasMore)
+                .put("EmptyFolder", isEmpty);
         String text = pretty ? JsonText.indented(rest.toString()) : rest.toString();
         out.write(",").write(text.substring(1)).flush();
     }
 
     private TextSink begin() throws IOException {
-        JsonObject first = new JsonObject().put("Version", KelpVersion.full()).put("Path", directory.isRoot() ? "" : directory.toString())
+        JsonObject first = new JsonObject()
+                .put("Version", KelpVersion.full())
+                .put("Path", directory.isRoot() ? "" : directory.toString())
                 .raw("Entries", "");
         String text = pretty ? JsonText.indented(first.toString()) : first.toString();
         // The closing brace is written at the end of the listing.

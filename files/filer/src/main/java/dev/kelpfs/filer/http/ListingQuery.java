@@ -19,9 +19,13 @@ record ListingQuery(long limit, String after, Optional<NamePattern> pattern, Opt
      */
     static ListingQuery of(Request request, long defaultLimit) {
         return new ListingQuery(
-                request.parameter("limit").filter(text -> !text.isEmpty()).map(ListingQuery::limit).orElse(defaultLimit),
+                request.parameter("limit")
+                        .filter(text -> !text.isEmpty())
+                        .map(ListingQuery::limit)
+                        .orElse(defaultLimit),
                 request.parameter("lastFileName").orElse(""),
-                pattern(request, "namePattern"), pattern(request, "namePatternExclude"));
+                pattern(request, "namePattern"),
+                pattern(request, "namePatternExclude"));
     }
 
     NameRange names() {
@@ -29,7 +33,8 @@ record ListingQuery(long limit, String after, Optional<NamePattern> pattern, Opt
     }
 
     boolean matches(String name) {
-        return (pattern.isEmpty() || pattern.get().matches(name)) && (exclude.isEmpty() || !exclude.get().matches(name));
+        return (pattern.isEmpty() || pattern.get().matches(name))
+                && (exclude.isEmpty() || !exclude.get().matches(name));
     }
 
     private static Optional<NamePattern> pattern(Request request, String parameter) {

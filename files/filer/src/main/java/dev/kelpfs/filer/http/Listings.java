@@ -48,15 +48,23 @@ final class Listings {
         if (wantsJson(request)) {
             ListingQuery query = ListingQuery.of(request, settings.limit());
             boolean pretty = !request.parameter("pretty").orElse("").isEmpty();
-            Response response = Response.of(200).header(HttpHeaderNames.CONTENT_TYPE, Response.JSON_TYPE)
+            Response response = Response.of(200)
+                    .header(HttpHeaderNames.CONTENT_TYPE, Response.JSON_TYPE)
                     .header("X-Content-Type-Options", "nosniff");
-            return isHead ? response : response.stream(sink ->
-                    list(directory, query, new JsonListing(new TextSink(sink), directory, query, pretty)));
+            return isHead
+                    ? response
+                    : response.stream(sink ->
+                            list(directory, query, new JsonListing(new TextSink(sink), directory, query, pretty)));
         }
         ListingQuery query = ListingQuery.of(request, Math.min(settings.limit(), MAX_ROWS));
         String pattern = request.parameter("namePattern").orElse("");
-        return isHead ? PageText.page(200) : PageText.page(200).stream(sink -> list(directory, query,
-                new DirectoryPage(new TextSink(sink), directory, query, pattern, settings.deletesDirectories()).begin()));
+        return isHead
+                ? PageText.page(200)
+                : PageText.page(200).stream(sink -> list(
+                        directory,
+                        query,
+                        new DirectoryPage(new TextSink(sink), directory, query, pattern, settings.deletesDirectories())
+                                .begin()));
     }
 
     private void list(EntryPath directory, ListingQuery query, Output output) throws IOException {

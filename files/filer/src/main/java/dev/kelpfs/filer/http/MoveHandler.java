@@ -38,7 +38,8 @@ final class MoveHandler {
             namespace.requireNoVersions(from);
             namespace.requireNoVersions(to);
             boolean replaces = BooleanParameter.of(request, "overwrite").orElse(true);
-            namespace.rename(from, to, new RenameOptions(replaces, true, RequestConditions.of(request, to), Origin.LOCAL));
+            namespace.rename(
+                    from, to, new RenameOptions(replaces, true, RequestConditions.of(request, to), Origin.LOCAL));
             return Response.of(204);
         } catch (NamespaceException rejected) {
             throw FilerErrors.ofMove(rejected);

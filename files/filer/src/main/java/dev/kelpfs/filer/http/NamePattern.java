@@ -29,8 +29,10 @@ final class NamePattern {
      * @throws HttpException 400 if it is too long
      */
     static NamePattern of(String text) {
-        if (text.length() <= MAX_CHARACTERS) return new NamePattern(text.codePoints().toArray());
-        throw new HttpException(400, "name pattern must be at most " + MAX_CHARACTERS + " characters, got " + text.length());
+        if (text.length() <= MAX_CHARACTERS)
+            return new NamePattern(text.codePoints().toArray());
+        throw new HttpException(
+                400, "name pattern must be at most " + MAX_CHARACTERS + " characters, got " + text.length());
     }
 
     boolean matches(String name) {

@@ -40,7 +40,13 @@ final class PageForms {
     private final int chunkBytes;
     private final boolean deletesDirectories;
 
-    PageForms(Namespace namespace, UploadRequests uploads, FileWrites writes, TokenGuard tokens, int chunkBytes, boolean deletesDirectories) {
+    PageForms(
+            Namespace namespace,
+            UploadRequests uploads,
+            FileWrites writes,
+            TokenGuard tokens,
+            int chunkBytes,
+            boolean deletesDirectories) {
         this.namespace = namespace;
         this.uploads = uploads;
         this.writes = writes;
@@ -57,7 +63,8 @@ final class PageForms {
     Response respond(Request request) throws IOException {
         EntryPath directory = RequestPath.of(request).path();
         try {
-            boolean isChange = request.header(HttpHeaderNames.CONTENT_TYPE).orElse("").startsWith(FORM);
+            boolean isChange =
+                    request.header(HttpHeaderNames.CONTENT_TYPE).orElse("").startsWith(FORM);
             if (isChange) return change(request, directory, fields(request));
             uploads.post(request);
             return redirectTo(directory);
@@ -69,7 +76,8 @@ final class PageForms {
     }
 
     private Response change(Request request, EntryPath directory, Query fields) throws NamespaceException, IOException {
-        EntryPath path = new RequestPath(directory, true).child(fields.first("name").orElse(""));
+        EntryPath path =
+                new RequestPath(directory, true).child(fields.first("name").orElse(""));
         switch (fields.first("do").orElse("")) {
             case "folder" -> {
                 tokens.requireEditable(path);
@@ -77,7 +85,8 @@ final class PageForms {
             }
             case "rename" -> {
                 String to = fields.first("to").orElse("");
-                EntryPath target = RequestPath.pathOf(to.startsWith("/") ? to : directory.isRoot() ? "/" + to : directory + "/" + to);
+                EntryPath target = RequestPath.pathOf(
+                        to.startsWith("/") ? to : directory.isRoot() ? "/" + to : directory + "/" + to);
                 tokens.require(request, List.of(path, target));
                 tokens.requireTreeReadable(path);
                 tokens.requireReplaceable(path);
@@ -88,8 +97,10 @@ final class PageForms {
                 namespace.rename(path, target, new RenameOptions(false, true, Precondition.NONE, Origin.LOCAL));
             }
             case "delete" -> {
-                if (!deletesDirectories && namespace.find(path).filter(EntryMode::isDirectory).isPresent()) {
-                    throw new HttpException(403, "deleting directories from this page is disabled; see the filer's -ui.deleteDir flag");
+                if (!deletesDirectories
+                        && namespace.find(path).filter(EntryMode::isDirectory).isPresent()) {
+                    throw new HttpException(
+                            403, "deleting directories from this page is disabled; see the filer's -ui.deleteDir flag");
                 }
                 tokens.requireReplaceable(path);
                 namespace.requireNoVersions(path);
@@ -107,11 +118,14 @@ final class PageForms {
     }
 
     private static Response redirectTo(EntryPath directory) {
-        return Response.of(303).header(HttpHeaderNames.LOCATION, directory.isRoot() ? "/" : PercentCoding.encodePath(directory + "/"));
+        return Response.of(303)
+                .header(HttpHeaderNames.LOCATION, directory.isRoot() ? "/" : PercentCoding.encodePath(directory + "/"));
     }
 
     private static Response confirmDelete(EntryPath directory, EntryPath path) {
-        return PageText.page(200).body(PageText.head("Delete " + path.name()) + """
+        return PageText.page(200)
+                .body(PageText.head("Delete " + path.name())
+                        + """
                 <main class="message">
                 <h1>Delete %1$s and all its contents?</h1>
                 <form method="post" action="%2$s">
@@ -122,7 +136,9 @@ final class PageForms {
     }
 
     private static Response errorPage(EntryPath directory, HttpException rejected) {
-        return PageText.page(rejected.status()).body(PageText.head("Operation failed") + """
+        return PageText.page(rejected.status())
+                .body(PageText.head("Operation failed")
+                        + """
                 <main class="message">
                 <h1>Operation failed</h1>
                 <p>%s</p>

@@ -25,10 +25,15 @@ final class PartialWrites {
     static void require(Entry current, UploadMetadata file, UploadOptions options) {
         requirePlain(current);
         Ttl existing = Ttl.covering(Math.max(0, current.getAttributes().getTtlSec()));
-        options.ttl().filter(ttl -> !ttl.duration().equals(existing.duration()))
-                .ifPresent(ttl -> reject("ttl", existing.isNone() ? "none" : existing.toString(), ttl.isNone() ? "none" : ttl.toString()));
+        options.ttl()
+                .filter(ttl -> !ttl.duration().equals(existing.duration()))
+                .ifPresent(ttl -> reject(
+                        "ttl",
+                        existing.isNone() ? "none" : existing.toString(),
+                        ttl.isNone() ? "none" : ttl.toString()));
         int permissions = current.getAttributes().getFileMode() & PERMISSIONS;
-        options.mode().filter(mode -> mode != permissions)
+        options.mode()
+                .filter(mode -> mode != permissions)
                 .ifPresent(mode -> reject("mode", Integer.toOctalString(permissions), Integer.toOctalString(mode)));
         String encoding = encoding(current.getExtendedOrDefault(StoredHeaders.CONTENT_ENCODING, ByteString.EMPTY));
         String sent = encoding(file.headers().getOrDefault(StoredHeaders.CONTENT_ENCODING, ByteString.EMPTY));
@@ -42,7 +47,9 @@ final class PartialWrites {
      */
     static void requirePlain(Entry file) {
         if (!EntryContent.isEncryptedByGateway(file)) return;
-        throw new HttpException(400, "file is encrypted by the S3 gateway; nothing was changed; copy or replace it through the gateway");
+        throw new HttpException(
+                400,
+                "file is encrypted by the S3 gateway; nothing was changed; copy or replace it through the gateway");
     }
 
     private static String encoding(ByteString header) {
@@ -50,6 +57,10 @@ final class PartialWrites {
     }
 
     private static void reject(String attribute, String existing, String sent) {
-        throw new HttpException(400, "file has " + attribute + " " + existing + ", not " + sent + ", and a partial write cannot change that; nothing was stored; omit " + attribute + " or upload the whole file again");
+        throw new HttpException(
+                400,
+                "file has " + attribute + " " + existing + ", not " + sent
+                        + ", and a partial write cannot change that; nothing was stored; omit " + attribute
+                        + " or upload the whole file again");
     }
 }

@@ -24,7 +24,8 @@ final class PrefixInputStream extends FilterInputStream {
     }
 
     /** Returns the reason the stream ended early, or null if it did not. */
-    @Nullable IOException failure() {
+    @Nullable
+    IOException failure() {
         return failure;
     }
 

@@ -3,10 +3,10 @@ package dev.kelpfs.filer.http;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.content.Preconditions;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.http.Request;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.Precondition;
-import dev.kelpfs.http.Request;
 import dev.kelpfs.wire.filer.Entry;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -24,14 +24,16 @@ final class RequestConditions {
     /** Returns the request's preconditions, or {@link Precondition#NONE} if it has none. */
     static Precondition of(Request request, EntryPath path) {
         HttpHeaders headers = request.headers();
-        boolean isConditional = headers.contains(HttpHeaderNames.IF_MATCH) || headers.contains(HttpHeaderNames.IF_NONE_MATCH)
+        boolean isConditional = headers.contains(HttpHeaderNames.IF_MATCH)
+                || headers.contains(HttpHeaderNames.IF_NONE_MATCH)
                 || headers.contains(HttpHeaderNames.IF_UNMODIFIED_SINCE);
         return isConditional ? current -> require(request, path, current) : Precondition.NONE;
     }
 
     private static void require(Request request, EntryPath path, Optional<Entry> current) throws NamespaceException {
         // A file without a digest gets an empty ETag, because {@code *} only requires that it exists.
-        String tag = current.map(entry -> "\"" + EntryContent.etag(entry).orElse("") + "\"").orElse("");
+        String tag = current.map(entry -> "\"" + EntryContent.etag(entry).orElse("") + "\"")
+                .orElse("");
         long modified = current.map(entry -> entry.getAttributes().getMtime()).orElse(0L);
         if (Preconditions.check(request, tag, modified) != Preconditions.Outcome.PROCEED) {
             throw new NamespaceException(Reason.PRECONDITION_FAILED, path);

@@ -14,13 +14,40 @@ import java.util.stream.Stream;
  * <p>Source: docs/protocol/filer-http.md, Storing a file, Moving, Copying, Deleting.
  */
 enum RequestParameters {
-    UPLOAD("an upload", List.of("collection", "dataCenter", "dataNode", "disk", "fsync", "maxMB", "mode", "offset", "op", "overwrite",
-            "rack", "replication", "saveInside", "skipCheckParentDir", "ttl")),
+    UPLOAD(
+            "an upload",
+            List.of(
+                    "collection",
+                    "dataCenter",
+                    "dataNode",
+                    "disk",
+                    "fsync",
+                    "maxMB",
+                    "mode",
+                    "offset",
+                    "op",
+                    "overwrite",
+                    "rack",
+                    "replication",
+                    "saveInside",
+                    "skipCheckParentDir",
+                    "ttl")),
     DIRECTORY("directory creation", List.of("fsync", "mode", "skipCheckParentDir")),
     RESUMABLE("a resumable upload", List.of()),
     MOVE("a move", List.of(MoveHandler.FROM, "overwrite")),
-    COPY("a copy", List.of(CopyHandler.FROM, "copy.dstInode", "copy.dstMtime", "copy.dstSize", "copy.requestId", "copy.srcInode",
-            "copy.srcMtime", "copy.srcSize", "dataOnly", "overwrite")),
+    COPY(
+            "a copy",
+            List.of(
+                    CopyHandler.FROM,
+                    "copy.dstInode",
+                    "copy.dstMtime",
+                    "copy.dstSize",
+                    "copy.requestId",
+                    "copy.srcInode",
+                    "copy.srcMtime",
+                    "copy.srcSize",
+                    "dataOnly",
+                    "overwrite")),
     DELETION("a delete", List.of("recursive", "skipChunkDeletion")),
     TAGS("a tag update", List.of(TagRequests.PARAMETER));
 
@@ -28,6 +55,7 @@ enum RequestParameters {
             Stream.of(values()).flatMap(kind -> kind.names.stream()).distinct().toList());
 
     private final String description;
+
     @SuppressWarnings("ImmutableEnumChecker") // always an unmodifiable list
     private final List<String> names;
 
@@ -50,7 +78,8 @@ enum RequestParameters {
             for (String name : other.names) {
                 if (names.contains(name) || request.parameter(name).orElse("").isEmpty()) continue;
                 String known = names.isEmpty() ? "" : ", which supports " + String.join(", ", names);
-                throw new HttpException(400, name + " has no effect on " + description + known + "; nothing was changed");
+                throw new HttpException(
+                        400, name + " has no effect on " + description + known + "; nothing was changed");
             }
         }
     }

@@ -24,7 +24,8 @@ record RequestPath(EntryPath path, boolean isDirectory) {
         String path = request.path();
         // Decoding replaces invalid UTF-8 with this character, so it is valid only if the request encoded it
         // explicitly.
-        boolean hasInvalidUtf8 = path.indexOf(REPLACEMENT) >= 0 && !request.rawPath().toUpperCase(Locale.ROOT).contains(REPLACEMENT_ENCODED);
+        boolean hasInvalidUtf8 = path.indexOf(REPLACEMENT) >= 0
+                && !request.rawPath().toUpperCase(Locale.ROOT).contains(REPLACEMENT_ENCODED);
         if (hasInvalidUtf8) throw new HttpException(400, "path is not valid UTF-8");
         return new RequestPath(pathOf(path), path.endsWith("/"));
     }

@@ -38,7 +38,8 @@ final class SmallChunkMerger {
     private final HttpSettings settings;
     private final InstantSource clock;
 
-    SmallChunkMerger(Namespace namespace, ChunkReader reader, FileWriter files, HttpSettings settings, InstantSource clock) {
+    SmallChunkMerger(
+            Namespace namespace, ChunkReader reader, FileWriter files, HttpSettings settings, InstantSource clock) {
         this.namespace = namespace;
         this.reader = reader;
         this.files = files;
@@ -53,7 +54,11 @@ final class SmallChunkMerger {
         try {
             merge(path, file, from.getAsLong());
         } catch (IOException | NamespaceException failed) {
-            LOG.warn("failed to merge the small chunks of {} ({} chunks in total): {}", path, file.getChunksCount(), failed.getMessage());
+            LOG.warn(
+                    "failed to merge the small chunks of {} ({} chunks in total): {}",
+                    path,
+                    file.getChunksCount(),
+                    failed.getMessage());
         }
     }
 
@@ -65,7 +70,9 @@ final class SmallChunkMerger {
     static OptionalLong firstToMerge(List<FileChunk> chunks, int chunkBytes) {
         if (chunks.size() < MIN_CHUNKS) return OptionalLong.empty();
         List<FileChunk> small = chunks.stream()
-                .filter(chunk -> !chunk.getIsChunkManifest() && Long.compareUnsigned(chunk.getSize(), chunkBytes / 2) < 0).toList();
+                .filter(chunk ->
+                        !chunk.getIsChunkManifest() && Long.compareUnsigned(chunk.getSize(), chunkBytes / 2) < 0)
+                .toList();
         if (small.size() < MIN_CHUNKS || small.size() * 2 < chunks.size()) return OptionalLong.empty();
         return small.stream().mapToLong(FileChunk::getOffset).min();
     }
@@ -75,7 +82,8 @@ final class SmallChunkMerger {
         Ttl ttl = Ttl.covering(Math.max(0, file.getAttributes().getTtlSec()));
         int known = file.getChunksCount();
         Precondition onlyAppended = current -> {
-            boolean longer = current.isPresent() && current.get().getChunksCount() >= known
+            boolean longer = current.isPresent()
+                    && current.get().getChunksCount() >= known
                     && current.get().getChunksList().subList(0, known).equals(file.getChunksList())
                     && current.get().getChunksList().stream().skip(known).allMatch(chunk -> chunk.getOffset() >= end);
             if (!longer) throw new NamespaceException(Reason.PRECONDITION_FAILED, path);
@@ -84,20 +92,35 @@ final class SmallChunkMerger {
         try (InputStream in = reader.open(file.getChunksList(), from, end - from)) {
             // The new chunks shadow the old ones, which are then dropped.
             files.write(
-                    path, in, WriteSpec.of(file.getAttributes().getMime(), end - from).at(from).withTtl(ttl), joined -> joined,
+                    path,
+                    in,
+                    WriteSpec.of(file.getAttributes().getMime(), end - from)
+                            .at(from)
+                            .withTtl(ttl),
+                    joined -> joined,
                     joined -> namespace.edit(
-                            path, current -> joined(current.orElseThrow(), joined, clock.instant().getEpochSecond()), options));
+                            path,
+                            current -> joined(
+                                    current.orElseThrow(),
+                                    joined,
+                                    clock.instant().getEpochSecond()),
+                            options));
         } catch (NamespaceException conflict) {
             if (conflict.reason() != Reason.PRECONDITION_FAILED) throw conflict;
         }
     }
 
     private static Entry joined(Entry file, WrittenContent joined, long nowSeconds) {
-        long newest = file.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
+        long newest = file.getChunksList().stream()
+                .mapToLong(FileChunk::getModifiedTsNs)
+                .max()
+                .orElse(0);
         Entry.Builder next = file.toBuilder();
         for (FileChunk chunk : joined.chunks()) {
             next.addChunks(chunk.toBuilder().setModifiedTsNs(Math.max(chunk.getModifiedTsNs(), newest + 1)));
         }
-        return next.setAttributes(file.getAttributes().toBuilder().setCtime(nowSeconds).setCtimeNs(0)).build();
+        return next.setAttributes(
+                        file.getAttributes().toBuilder().setCtime(nowSeconds).setCtimeNs(0))
+                .build();
     }
 }

@@ -20,10 +20,12 @@ final class StoredHeaders {
     static final String CONTENT_ENCODING = "Content-Encoding";
 
     private static final String GATEWAY_PREFIX = "Seaweed-X-Amz-";
-    private static final Set<String> STORED = Set.of("Cache-Control", "Expires", "Content-Language", CONTENT_DISPOSITION);
+    private static final Set<String> STORED =
+            Set.of("Cache-Control", "Expires", "Content-Language", CONTENT_DISPOSITION);
     private static final String RESPONSE_DISPOSITION = "Response-Content-Disposition";
     /** Headers that the server sets itself. */
-    private static final Set<String> RESERVED = Set.of("date", "connection", "content-length", "transfer-encoding", "content-range");
+    private static final Set<String> RESERVED =
+            Set.of("date", "connection", "content-length", "transfer-encoding", "content-range");
 
     private StoredHeaders() {}
 
@@ -38,7 +40,8 @@ final class StoredHeaders {
     /** Returns only the headers with the {@code Seaweed-} prefix. */
     static Map<String, ByteString> tags(Request request) {
         Map<String, ByteString> tags = new HashMap<>();
-        UserMetadata.of(request.headers()).forEach((name, value) -> tags.put(UserMetadata.PREFIX + name, ByteString.copyFromUtf8(value)));
+        UserMetadata.of(request.headers())
+                .forEach((name, value) -> tags.put(UserMetadata.PREFIX + name, ByteString.copyFromUtf8(value)));
         return tags;
     }
 
@@ -50,7 +53,9 @@ final class StoredHeaders {
     /** Returns whether an extended attribute is sent as a response header. */
     static boolean isHeader(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
-        boolean internal = lower.startsWith("xattr-") || lower.startsWith("x-seaweedfs-") || lower.startsWith("kelp-")
+        boolean internal = lower.startsWith("xattr-")
+                || lower.startsWith("x-seaweedfs-")
+                || lower.startsWith("kelp-")
                 || RESERVED.contains(lower);
         return !internal && Response.isHeaderName(name);
     }

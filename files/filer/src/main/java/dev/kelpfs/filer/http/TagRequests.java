@@ -46,8 +46,12 @@ final class TagRequests {
 
     /** Removes the tags listed in the parameter, or all tags if it is empty. */
     Response delete(Request request) throws IOException {
-        List<String> wanted = Arrays.stream(request.parameter(PARAMETER).orElse("").split(","))
-                .map(String::strip).filter(name -> !name.isEmpty()).map(name -> UserMetadata.canonicalName("Seaweed-" + name)).toList();
+        List<String> wanted = Arrays.stream(
+                        request.parameter(PARAMETER).orElse("").split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .map(name -> UserMetadata.canonicalName("Seaweed-" + name))
+                .toList();
         boolean changed = edit(request, entry -> {
             Set<String> removed = entry.getExtendedMap().keySet().stream()
                     .filter(StoredHeaders::isTag)
@@ -74,9 +78,13 @@ final class TagRequests {
      */
     private boolean edit(Request request, Change change) throws IOException {
         EntryPath path = RequestPath.of(request).path();
-        EntryEdit edit = current -> change.of(current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path)));
+        EntryEdit edit =
+                current -> change.of(current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path)));
         try {
-            return namespace.edit(path, edit, WriteOptions.DEFAULT.onlyIf(RequestConditions.of(request, path))).event().isPresent();
+            return namespace
+                    .edit(path, edit, WriteOptions.DEFAULT.onlyIf(RequestConditions.of(request, path)))
+                    .event()
+                    .isPresent();
         } catch (NamespaceException rejected) {
             throw FilerErrors.of(rejected);
         }

@@ -79,7 +79,8 @@ final class TokenGuard {
      * @throws HttpException 403 if it is in or above a secret directory and writes are unauthenticated
      */
     void requireReplaceable(EntryPath path) {
-        if (SecretDirectories.contains(path) || holdsSecrets(path)) requireKey(access.filerWrites(), "changed", "jwt.filer_signing.key");
+        if (SecretDirectories.contains(path) || holdsSecrets(path))
+            requireKey(access.filerWrites(), "changed", "jwt.filer_signing.key");
     }
 
     /**
@@ -87,7 +88,8 @@ final class TokenGuard {
      * {@link #requireReadable}.
      */
     void requireTreeReadable(EntryPath path) {
-        if (SecretDirectories.contains(path) || holdsSecrets(path)) requireKey(access.filerReads(), "read", "jwt.filer_signing.read.key");
+        if (SecretDirectories.contains(path) || holdsSecrets(path))
+            requireKey(access.filerReads(), "read", "jwt.filer_signing.read.key");
     }
 
     /** Returns whether a secret directory lies below the path. Excludes the root, which is never modified itself. */
@@ -97,7 +99,11 @@ final class TokenGuard {
 
     private static void requireKey(TokenKey key, String verb, String setting) {
         if (key.isSet()) return;
-        throw new HttpException(403, "directories containing secrets can only be " + verb + " over gRPC (as weed shell does) or over HTTP with a token; set " + setting + " in security.toml");
+        throw new HttpException(
+                403,
+                "directories containing secrets can only be " + verb
+                        + " over gRPC (as weed shell does) or over HTTP with a token; set " + setting
+                        + " in security.toml");
     }
 
     private static boolean isUnderAny(EntryPath path, List<String> prefixes) {

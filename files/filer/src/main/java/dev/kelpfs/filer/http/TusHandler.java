@@ -41,7 +41,12 @@ final class TusHandler {
     private final TokenGuard tokens;
     private final RandomGenerator random;
 
-    TusHandler(HttpSettings.Resumable settings, TusUploads uploads, FileWrites writes, TokenGuard tokens, RandomGenerator random) {
+    TusHandler(
+            HttpSettings.Resumable settings,
+            TusUploads uploads,
+            FileWrites writes,
+            TokenGuard tokens,
+            RandomGenerator random) {
         this.base = settings.path();
         this.maxBytes = settings.maxBytes();
         this.uploadBase = base + "/.uploads/";
@@ -62,20 +67,24 @@ final class TusHandler {
         } catch (RequestBodyException aborted) {
             return error(new HttpException(aborted.status(), String.valueOf(aborted.getMessage())));
         } catch (IOException failed) {
-            return error(FilerErrors.explained(failed) instanceof HttpException known ? known
-                    : new HttpException(500, String.valueOf(failed.getMessage())));
+            return error(
+                    FilerErrors.explained(failed) instanceof HttpException known
+                            ? known
+                            : new HttpException(500, String.valueOf(failed.getMessage())));
         }
     }
 
     private static Response error(HttpException rejected) {
-        return ErrorResponses.withRetry(Response.error(rejected.status(), rejected.reason())).header(RESUMABLE, TusHeaders.VERSION);
+        return ErrorResponses.withRetry(Response.error(rejected.status(), rejected.reason()))
+                .header(RESUMABLE, TusHeaders.VERSION);
     }
 
     private Response dispatch(Request request) throws NamespaceException, IOException {
         boolean isUpload = request.path().startsWith(uploadBase);
         String method = request.method().name();
         // Browsers send a preflight request before a cross-origin page resumes its upload.
-        boolean isPreflight = request.header(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD).isPresent();
+        boolean isPreflight =
+                request.header(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD).isPresent();
         if (method.equals("OPTIONS") && (!isUpload || isPreflight)) return capabilities();
         if (!request.header(RESUMABLE).orElse("").equals(TusHeaders.VERSION)) {
             throw new HttpException(412, "missing header " + RESUMABLE + ": " + TusHeaders.VERSION);
@@ -94,7 +103,8 @@ final class TusHandler {
     }
 
     private Response capabilities() {
-        return Response.of(200).header("Tus-Version", TusHeaders.VERSION)
+        return Response.of(200)
+                .header("Tus-Version", TusHeaders.VERSION)
                 .header("Tus-Extension", "creation,creation-with-upload,termination,concatenation")
                 .header("Tus-Max-Size", Long.toString(maxBytes));
     }
@@ -113,15 +123,23 @@ final class TusHandler {
             return created;
         }
         if (!concat.isEmpty() && !concat.equals(PARTIAL)) {
-            throw new HttpException(400, CONCAT + " must be \"partial\" or start with \"final;\", got \"" + concat + "\"");
+            throw new HttpException(
+                    400, CONCAT + " must be \"partial\" or start with \"final;\", got \"" + concat + "\"");
         }
-        long bytes = TusHeaders.number(request, LENGTH).orElseThrow(() -> new HttpException(400, "missing " + LENGTH + " header"));
+        long bytes = TusHeaders.number(request, LENGTH)
+                .orElseThrow(() -> new HttpException(400, "missing " + LENGTH + " header"));
         requireLength(bytes);
-        TusUpload upload = new TusUpload(target, bytes, TusHeaders.mime(request), writes.defaultTtl(target), StoredHeaders.of(request),
+        TusUpload upload = new TusUpload(
+                target,
+                bytes,
+                TusHeaders.mime(request),
+                writes.defaultTtl(target),
+                StoredHeaders.of(request),
                 concat.equals(PARTIAL));
         EntryPath path = TusUpload.DIRECTORY.child(id.toString());
         uploads.create(path, upload);
-        boolean hasData = request.header(HttpHeaderNames.CONTENT_TYPE).orElse("").equals(TusHeaders.CONTENT_TYPE);
+        boolean hasData =
+                request.header(HttpHeaderNames.CONTENT_TYPE).orElse("").equals(TusHeaders.CONTENT_TYPE);
         long offset = hasData ? append(request, path, upload, 0) : 0;
         if (offset == bytes && !upload.isPartial()) uploads.complete(List.of(path), upload);
         return hasData ? created.header(OFFSET, Long.toString(offset)) : created;
@@ -143,18 +161,21 @@ final class TusHandler {
     /** Rejects preconditions, because the target may change before the upload completes. */
     private static void requireNoConditions(Request request, EntryPath target) {
         if (RequestConditions.of(request, target) == Precondition.NONE) return;
-        throw new HttpException(400, "resumable uploads do not support preconditions such as If-Match; nothing was stored");
+        throw new HttpException(
+                400, "resumable uploads do not support preconditions such as If-Match; nothing was stored");
     }
 
     private void requireLength(long bytes) {
         if (bytes > maxBytes) {
             throw new HttpException(
-                    413, "resumable uploads are limited to " + maxBytes + " bytes (filer flag -tusMaxSizeMB), got " + bytes);
+                    413,
+                    "resumable uploads are limited to " + maxBytes + " bytes (filer flag -tusMaxSizeMB), got " + bytes);
         }
     }
 
     /** Concatenates the partial uploads at the given URLs into one file. */
-    private void concatenate(Request request, EntryPath target, String addresses) throws NamespaceException, IOException {
+    private void concatenate(Request request, EntryPath target, String addresses)
+            throws NamespaceException, IOException {
         if (request.contentLength() != 0) throw new HttpException(403, "a final upload must not have a body");
         List<EntryPath> parts = new ArrayList<>();
         Ttl ttl = writes.defaultTtl(target);
@@ -169,20 +190,25 @@ final class TusHandler {
             if (!upload.isPartial()) throw new HttpException(400, address + " is not a partial upload");
             if (TusUpload.offset(part) != upload.bytes()) throw new HttpException(400, address + " is not complete");
             if (!upload.ttl().equals(ttl)) {
-                throw new HttpException(400, address + " was uploaded for " + upload.target() + ", which has a different TTL than " + target);
+                throw new HttpException(
+                        400,
+                        address + " was uploaded for " + upload.target() + ", which has a different TTL than "
+                                + target);
             }
             parts.add(path);
             bytes += upload.bytes();
             requireLength(bytes);
         }
-        uploads.complete(parts, new TusUpload(target, bytes, TusHeaders.mime(request), ttl, StoredHeaders.of(request), false));
+        uploads.complete(
+                parts, new TusUpload(target, bytes, TusHeaders.mime(request), ttl, StoredHeaders.of(request), false));
     }
 
     private Response describe(Request request, EntryPath path) throws IOException {
         Entry entry = find(path);
         TusUpload upload = TusUpload.of(entry);
         tokens.require(request, List.of(upload.target()));
-        Response response = Response.of(200).header(OFFSET, Long.toString(TusUpload.offset(entry)))
+        Response response = Response.of(200)
+                .header(OFFSET, Long.toString(TusUpload.offset(entry)))
                 .header(LENGTH, Long.toString(upload.bytes()))
                 .header(HttpHeaderNames.CACHE_CONTROL, "no-store");
         return upload.isPartial() ? response.header(CONCAT, PARTIAL) : response;
@@ -192,25 +218,32 @@ final class TusHandler {
         if (!request.header(HttpHeaderNames.CONTENT_TYPE).orElse("").equals(TusHeaders.CONTENT_TYPE)) {
             throw new HttpException(415, "Content-Type must be " + TusHeaders.CONTENT_TYPE);
         }
-        long offset = TusHeaders.number(request, OFFSET).orElseThrow(() -> new HttpException(400, "missing " + OFFSET + " header"));
+        long offset = TusHeaders.number(request, OFFSET)
+                .orElseThrow(() -> new HttpException(400, "missing " + OFFSET + " header"));
         Entry entry = find(path);
         TusUpload upload = TusUpload.of(entry);
         tokens.require(request, List.of(upload.target()));
         if (TusUpload.offset(entry) != offset) {
-            throw new HttpException(409, "offset mismatch: the upload has " + TusUpload.offset(entry) + " bytes, but the request starts at " + offset);
+            throw new HttpException(
+                    409,
+                    "offset mismatch: the upload has " + TusUpload.offset(entry) + " bytes, but the request starts at "
+                            + offset);
         }
         long now = append(request, path, upload, offset);
         if (now == upload.bytes() && !upload.isPartial()) uploads.complete(List.of(path), upload);
         return Response.of(204).header(OFFSET, Long.toString(now));
     }
 
-    private long append(Request request, EntryPath path, TusUpload upload, long offset) throws NamespaceException, IOException {
+    private long append(Request request, EntryPath path, TusUpload upload, long offset)
+            throws NamespaceException, IOException {
         if (request.headers().contains(CHECKSUM)) {
-            throw new HttpException(400, CHECKSUM + " is not supported (see Tus-Extension); nothing was stored; omit the header");
+            throw new HttpException(
+                    400, CHECKSUM + " is not supported (see Tus-Extension); nothing was stored; omit the header");
         }
         long bytes = request.contentLength();
         if (bytes < 0) throw new HttpException(400, "missing Content-Length header");
-        if (bytes > upload.bytes() - offset) throw new HttpException(413, "request exceeds the declared upload length; nothing was stored");
+        if (bytes > upload.bytes() - offset)
+            throw new HttpException(413, "request exceeds the declared upload length; nothing was stored");
         return uploads.append(path, upload, offset, bytes, new BodyInputStream(request.body()));
     }
 
@@ -224,12 +257,14 @@ final class TusHandler {
     }
 
     private Entry find(EntryPath path) throws IOException {
-        return uploads.find(path).orElseThrow(() -> new HttpException(404, "no such upload; it may have already completed"));
+        return uploads.find(path)
+                .orElseThrow(() -> new HttpException(404, "no such upload; it may have already completed"));
     }
 
     private EntryPath uploadPath(String address) {
         try {
-            return TusUpload.DIRECTORY.child(UUID.fromString(address.substring(uploadBase.length())).toString());
+            return TusUpload.DIRECTORY.child(
+                    UUID.fromString(address.substring(uploadBase.length())).toString());
         } catch (IllegalArgumentException invalidId) {
             throw new HttpException(404, "no such upload");
         }

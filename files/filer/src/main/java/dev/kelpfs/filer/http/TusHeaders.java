@@ -50,7 +50,8 @@ final class TusHeaders {
             try {
                 return new String(Base64.getDecoder().decode(parts[1].strip()), StandardCharsets.UTF_8);
             } catch (IllegalArgumentException malformed) {
-                throw new HttpException(400, "Upload-Metadata value for " + key + " is not valid Base64; nothing was stored");
+                throw new HttpException(
+                        400, "Upload-Metadata value for " + key + " is not valid Base64; nothing was stored");
             }
         }
         return "";

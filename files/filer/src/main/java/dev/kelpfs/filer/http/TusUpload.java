@@ -19,7 +19,8 @@ import java.util.Map;
  * @param headers headers to store with the file, keyed by extended attribute name
  * @param isPartial whether it will be concatenated with other uploads
  */
-record TusUpload(EntryPath target, long bytes, String mime, Ttl ttl, Map<String, ByteString> headers, boolean isPartial) {
+record TusUpload(
+        EntryPath target, long bytes, String mime, Ttl ttl, Map<String, ByteString> headers, boolean isPartial) {
     static final EntryPath DIRECTORY = EntryPath.parse("/.uploads.tus");
 
     private static final String TARGET = "x-seaweedfs-tus-target";
@@ -35,8 +36,12 @@ record TusUpload(EntryPath target, long bytes, String mime, Ttl ttl, Map<String,
             if (name.startsWith(HEADER_PREFIX)) headers.put(name.substring(HEADER_PREFIX.length()), value);
         });
         return new TusUpload(
-                EntryPath.parse(text(entry, TARGET)), Long.parseLong(text(entry, BYTES)), text(entry, MIME), Ttl.parse(text(entry, TTL)),
-                headers, entry.containsExtended(PARTIAL));
+                EntryPath.parse(text(entry, TARGET)),
+                Long.parseLong(text(entry, BYTES)),
+                text(entry, MIME),
+                Ttl.parse(text(entry, TTL)),
+                headers,
+                entry.containsExtended(PARTIAL));
     }
 
     static boolean isUpload(Entry entry) {

@@ -33,6 +33,7 @@ final class TusUploads {
     private static final int FILE_MODE = 0644;
     /** Bytes per commit, which bounds the data lost if the filer crashes. */
     private static final long COMMIT_INTERVAL_BYTES = 64 << 20;
+
     private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
 
     private final Namespace namespace;
@@ -42,7 +43,12 @@ final class TusUploads {
     private final InstantSource clock;
     private final AtomicLong sweptSeconds = new AtomicLong();
 
-    TusUploads(Namespace namespace, FileWriter files, ManifestWriter manifestWriter, HttpSettings settings, InstantSource clock) {
+    TusUploads(
+            Namespace namespace,
+            FileWriter files,
+            ManifestWriter manifestWriter,
+            HttpSettings settings,
+            InstantSource clock) {
         this.namespace = namespace;
         this.files = files;
         this.manifestWriter = manifestWriter;
@@ -72,13 +78,19 @@ final class TusUploads {
      * @return the total number of bytes received so far
      * @throws IOException if the stream failed; the bytes read before the failure were appended
      */
-    long append(EntryPath path, TusUpload upload, long offset, long bytes, InputStream in) throws NamespaceException, IOException {
+    long append(EntryPath path, TusUpload upload, long offset, long bytes, InputStream in)
+            throws NamespaceException, IOException {
         long position = offset;
         while (position < offset + bytes) {
-            PrefixInputStream step = new PrefixInputStream(in, Math.min(COMMIT_INTERVAL_BYTES, offset + bytes - position));
+            PrefixInputStream step =
+                    new PrefixInputStream(in, Math.min(COMMIT_INTERVAL_BYTES, offset + bytes - position));
             long begin = position;
             long stored = files.write(
-                    upload.target(), step, options(upload.ttl()).appending().terms(upload.mime(), -1), content -> content, content -> {
+                    upload.target(),
+                    step,
+                    options(upload.ttl()).appending().terms(upload.mime(), -1),
+                    content -> content,
+                    content -> {
                         if (content.bytes() > 0) add(path, begin, content);
                         return content.bytes();
                     });
@@ -93,10 +105,18 @@ final class TusUploads {
     private void add(EntryPath path, long offset, WrittenContent content) throws NamespaceException, IOException {
         Precondition fits = current -> {
             if (current.isEmpty()) throw new NamespaceException(Reason.NOT_FOUND, path);
-            if (TusUpload.offset(current.get()) != offset) throw new NamespaceException(Reason.PRECONDITION_FAILED, path);
+            if (TusUpload.offset(current.get()) != offset)
+                throw new NamespaceException(Reason.PRECONDITION_FAILED, path);
         };
         namespace.edit(
-                path, current -> entryFactory().changed(path, current, content, UploadMetadata.UNKNOWN, options(Ttl.NONE).appending()),
+                path,
+                current -> entryFactory()
+                        .changed(
+                                path,
+                                current,
+                                content,
+                                UploadMetadata.UNKNOWN,
+                                options(Ttl.NONE).appending()),
                 WriteOptions.DEFAULT.onlyIf(fits));
     }
 
@@ -110,7 +130,10 @@ final class TusUploads {
             long begin = clock.instant().getEpochSecond();
             for (EntryPath path : uploads) {
                 Entry upload = changes.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
-                for (FileChunk chunk : upload.getChunksList()) chunks.add(chunk.toBuilder().setOffset(offset + chunk.getOffset()).build());
+                for (FileChunk chunk : upload.getChunksList())
+                    chunks.add(chunk.toBuilder()
+                            .setOffset(offset + chunk.getOffset())
+                            .build());
                 offset += TusUpload.offset(upload);
                 begin = Math.min(begin, upload.getAttributes().getCrtime());
                 changes.delete(path, DeleteOptions.DEFAULT.keepingData());
@@ -118,16 +141,22 @@ final class TusUploads {
             WrittenContent whole = new WrittenContent(chunks, offset, ByteString.EMPTY);
             UploadMetadata metadata = new UploadMetadata(file.mime(), ByteString.EMPTY, file.headers());
             Entry newEntry = entryFactory().file(whole, metadata, options(file.ttl()));
-            return changes.create(file.target(), file.ttl().isNone() ? newEntry : created(newEntry, begin), WriteOptions.DEFAULT.complete());
+            return changes.create(
+                    file.target(),
+                    file.ttl().isNone() ? newEntry : created(newEntry, begin),
+                    WriteOptions.DEFAULT.complete());
         });
         manifestWriter.written(file.target(), written);
     }
 
     /** Backdates the file's creation time, because its TTL must start with that of its oldest data. */
     private Entry created(Entry file, long seconds) throws NamespaceException {
-        Entry newEntry = file.toBuilder().setAttributes(file.getAttributes().toBuilder().setCrtime(seconds)).build();
+        Entry newEntry = file.toBuilder()
+                .setAttributes(file.getAttributes().toBuilder().setCrtime(seconds))
+                .build();
         if (!Expiry.isExpired(newEntry, clock.instant().getEpochSecond())) return newEntry;
-        throw new NamespaceException(Reason.INVALID, "the upload took longer than the TTL of its path; upload it again within the TTL");
+        throw new NamespaceException(
+                Reason.INVALID, "the upload took longer than the TTL of its path; upload it again within the TTL");
     }
 
     private void sweep() throws IOException {

@@ -2,7 +2,6 @@ package dev.kelpfs.filer.http;
 
 import dev.kelpfs.content.InFlightLimiter;
 import dev.kelpfs.http.BlockingHandler;
-import dev.kelpfs.http.Request;
 import java.time.Duration;
 
 /** Throttles requests with a body while too many are in flight. Thread-safe. */
@@ -13,7 +12,7 @@ final class UploadLimits {
     private final InFlightLimiter uploads;
 
     UploadLimits(HttpSettings.Transfers limits) {
-        uploads = new InFlightLimiter(limits.uploadBytes(), limits.uploads(), MAX_WAIT, () -> { });
+        uploads = new InFlightLimiter(limits.uploadBytes(), limits.uploads(), MAX_WAIT, () -> {});
     }
 
     /** Wraps a handler so that it receives uploads only once the limits allow. */

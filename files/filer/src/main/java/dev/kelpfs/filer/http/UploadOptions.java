@@ -26,12 +26,20 @@ import java.util.OptionalLong;
  * @param overwrites whether an existing file may be replaced or modified
  */
 record UploadOptions(
-        Place place, Optional<Ttl> ttl, Optional<Boolean> isSynced, boolean isInline, int chunkBytes, Optional<Integer> mode,
-        boolean appends, long offset, boolean overwrites) {
+        Place place,
+        Optional<Ttl> ttl,
+        Optional<Boolean> isSynced,
+        boolean isInline,
+        int chunkBytes,
+        Optional<Integer> mode,
+        boolean appends,
+        long offset,
+        boolean overwrites) {
     private static final int DEFAULT_MODE = 0660;
     private static final int MAX_MODE = 0777;
     /** 1 EiB, so that size arithmetic cannot overflow. */
     private static final long MAX_OFFSET = 1L << 60;
+
     private static final int MEBIBYTE = 1 << 20;
     /** Limited because chunks are held in memory during upload. */
     private static final int MAX_CHUNK_MEBIBYTES = 64;
@@ -46,17 +54,31 @@ record UploadOptions(
         Query query = request.query();
         boolean appends = isAppend(text(query, "op"));
         OptionalLong offset = offset(text(query, "offset"));
-        if (appends && offset.orElse(0) > 0) throw new HttpException(400, "op=append and offset are mutually exclusive");
+        if (appends && offset.orElse(0) > 0)
+            throw new HttpException(400, "op=append and offset are mutually exclusive");
         Place place = new Place(
-                text(query, "collection"), text(query, "replication"), text(query, "disk"), text(query, "dataCenter"), text(query, "rack"),
+                text(query, "collection"),
+                text(query, "replication"),
+                text(query, "disk"),
+                text(query, "dataCenter"),
+                text(query, "rack"),
                 text(query, "dataNode"));
         boolean isInline = BooleanParameter.of(request, "saveInside").orElse(false);
         if (isInline && !place.equals(Place.ANY)) {
-            throw new HttpException(400, "saveInside stores the content in the metadata store and cannot be combined with placement" + " parameters; nothing was stored; omit one or the other");
+            throw new HttpException(
+                    400,
+                    "saveInside stores the content in the metadata store and cannot be combined with placement"
+                            + " parameters; nothing was stored; omit one or the other");
         }
         return new UploadOptions(
-                place, ttl(text(query, "ttl")), BooleanParameter.of(request, "fsync"), isInline,
-                chunkBytes(text(query, "maxMB"), defaultChunkBytes), mode(text(query, "mode")), appends, offset.orElse(0),
+                place,
+                ttl(text(query, "ttl")),
+                BooleanParameter.of(request, "fsync"),
+                isInline,
+                chunkBytes(text(query, "maxMB"), defaultChunkBytes),
+                mode(text(query, "mode")),
+                appends,
+                offset.orElse(0),
                 BooleanParameter.of(request, "overwrite").orElse(true));
     }
 
@@ -92,7 +114,11 @@ record UploadOptions(
      * @param expectedBytes the maximum content length, or -1 if unknown
      */
     WriteSpec terms(String mime, long expectedBytes) {
-        WriteSpec terms = WriteSpec.of(mime, expectedBytes).at(offset).placed(place).withSync(isSynced).withChunksOf(chunkBytes)
+        WriteSpec terms = WriteSpec.of(mime, expectedBytes)
+                .at(offset)
+                .placed(place)
+                .withSync(isSynced)
+                .withChunksOf(chunkBytes)
                 .with(isPartial() ? Inlining.NONE : isInline ? Inlining.WANTED : Inlining.ALLOWED);
         return ttl.map(terms::withTtl).orElse(terms);
     }
@@ -113,7 +139,8 @@ record UploadOptions(
 
     /** Returns the TTL in seconds, or 0 if the request has none. */
     int ttlSeconds() {
-        return ttl.map(time -> (int) Math.min(Integer.MAX_VALUE, time.duration().toSeconds())).orElse(0);
+        return ttl.map(time -> (int) Math.min(Integer.MAX_VALUE, time.duration().toSeconds()))
+                .orElse(0);
     }
 
     private static String text(Query query, String name) {
@@ -128,7 +155,8 @@ record UploadOptions(
         } catch (IllegalArgumentException malformed) {
             throw new HttpException(400, String.valueOf(malformed.getMessage()));
         }
-        throw new HttpException(400, "ttl must be at most 68 years, got \"" + text + "\"; omit it to keep the file indefinitely");
+        throw new HttpException(
+                400, "ttl must be at most 68 years, got \"" + text + "\"; omit it to keep the file indefinitely");
     }
 
     /** Parses {@code op} strictly, because a mistyped {@code append} would replace the whole file. */
@@ -146,7 +174,8 @@ record UploadOptions(
         } catch (NumberFormatException notANumber) {
             // Rejected below, like a negative value.
         }
-        throw new HttpException(400, "offset must be a number of bytes from 0 to " + MAX_OFFSET + ", got \"" + text + "\"");
+        throw new HttpException(
+                400, "offset must be a number of bytes from 0 to " + MAX_OFFSET + ", got \"" + text + "\"");
     }
 
     private static int chunkBytes(String text, int defaultBytes) {

@@ -59,13 +59,19 @@ final class UploadRequests {
 
     Response put(Request request) throws IOException {
         RequestPath target = RequestPath.of(request);
-        if (target.path().isRoot()) throw new HttpException(400, "missing file name after the slash; nothing was stored");
+        if (target.path().isRoot())
+            throw new HttpException(400, "missing file name after the slash; nothing was stored");
         requireWholeFile(request);
         RequestParameters.UPLOAD.require(request);
         UploadOptions options = UploadOptions.of(request, defaultChunkBytes);
         EntryPath path = writes.isDirectory(target) ? target.child(target.path().name()) : target.path();
         Written written = writes.write(
-                request, path, putBody(request), request.contentLength(), UploadMetadata.ofBody(request), options,
+                request,
+                path,
+                putBody(request),
+                request.contentLength(),
+                UploadMetadata.ofBody(request),
+                options,
                 Check.NONE);
         return created(request, List.of(receipt(path.name(), written, options)));
     }
@@ -89,7 +95,10 @@ final class UploadRequests {
         PushbackInputStream in = new PushbackInputStream(body, formStart.length);
         byte[] start = in.readNBytes(formStart.length);
         if (Arrays.equals(start, formStart)) {
-            throw new HttpException(400, "the body is a form, but PUT expects the raw file (curl -T); nothing was stored;" + " send forms with POST (curl -F without -X PUT)");
+            throw new HttpException(
+                    400,
+                    "the body is a form, but PUT expects the raw file (curl -T); nothing was stored;"
+                            + " send forms with POST (curl -F without -X PUT)");
         }
         in.unread(start);
         return in;
@@ -102,15 +111,18 @@ final class UploadRequests {
         if (type.isEmpty() && target.isDirectory() && request.contentLength() == 0) {
             RequestParameters.DIRECTORY.require(request);
             Precondition conditions = RequestConditions.of(request, target.path());
-            String name = writes.createDirectory(target.path(), options, StoredHeaders.tags(request), conditions).getName();
+            String name = writes.createDirectory(target.path(), options, StoredHeaders.tags(request), conditions)
+                    .getName();
             return JsonResponses.of(request, 201, new JsonObject().put("name", name));
         }
         if (!Boundary.isForm(type)) {
-            throw new HttpException(415, "request Content-Type isn't multipart/form-data; use PUT to upload a raw file");
+            throw new HttpException(
+                    415, "request Content-Type isn't multipart/form-data; use PUT to upload a raw file");
         }
         requireWholeFile(request);
         RequestParameters.UPLOAD.require(request);
-        MultipartReader parts = new MultipartReader(request.body(), Boundary.ofContentType(type), MultipartLimits.defaults());
+        MultipartReader parts =
+                new MultipartReader(request.body(), Boundary.ofContentType(type), MultipartLimits.defaults());
         return created(request, store(request, target, parts, options));
     }
 
@@ -120,16 +132,21 @@ final class UploadRequests {
      */
     private static void requireWholeFile(Request request) {
         if (!request.headers().contains(HttpHeaderNames.CONTENT_RANGE)) return;
-        throw new HttpException(400, "Content-Range is not supported for uploads; nothing was stored;" + " use ?offset= to overwrite part of a file or ?op=append to append");
+        throw new HttpException(
+                400,
+                "Content-Range is not supported for uploads; nothing was stored;"
+                        + " use ?offset= to overwrite part of a file or ?op=append to append");
     }
 
-    private List<Receipt> store(Request request, RequestPath target, MultipartReader parts, UploadOptions options) throws IOException {
+    private List<Receipt> store(Request request, RequestPath target, MultipartReader parts, UploadOptions options)
+            throws IOException {
         boolean isDirectory = writes.isDirectory(target);
         Optional<PartHeaders> next = nextFile(parts);
         if (next.isEmpty()) throw new HttpException(400, "no form part has a file name; nothing was stored");
         if (!isDirectory) {
             return List.of(store(request, target.path(), parts, next.get(), options, () -> {
-                if (nextFile(parts).isPresent()) throw new HttpException(400, "uploading multiple files requires a path with a trailing slash");
+                if (nextFile(parts).isPresent())
+                    throw new HttpException(400, "uploading multiple files requires a path with a trailing slash");
             }));
         }
         List<Receipt> receipts = new ArrayList<>();
@@ -138,7 +155,8 @@ final class UploadRequests {
             while (next.isPresent()) {
                 EntryPath path = target.child(next.get().fileName().orElseThrow());
                 if (!stored.add(path) && !options.isPartial()) {
-                    throw new HttpException(400, "the form contains two files named " + path.name() + "; give each file a unique name");
+                    throw new HttpException(
+                            400, "the form contains two files named " + path.name() + "; give each file a unique name");
                 }
                 receipts.add(store(request, path, parts, next.get(), options, Check.NONE));
                 next = nextFile(parts);
@@ -146,7 +164,10 @@ final class UploadRequests {
         } catch (HttpException rejected) {
             if (receipts.isEmpty()) throw rejected;
             String names = receipts.stream().map(Receipt::name).collect(Collectors.joining(", "));
-            throw new HttpException(rejected.status(), "only some files in the form were stored (" + names + "); the next one failed: " + rejected.reason());
+            throw new HttpException(
+                    rejected.status(),
+                    "only some files in the form were stored (" + names + "); the next one failed: "
+                            + rejected.reason());
         }
         return receipts;
     }
@@ -155,7 +176,13 @@ final class UploadRequests {
             Request request, EntryPath path, MultipartReader data, PartHeaders part, UploadOptions options, Check check)
             throws IOException {
         Written written = writes.write(
-                request, path, new BodyInputStream(data), request.contentLength(), UploadMetadata.ofPart(request, part), options, check);
+                request,
+                path,
+                new BodyInputStream(data),
+                request.contentLength(),
+                UploadMetadata.ofPart(request, part),
+                options,
+                check);
         return receipt(part.fileName().orElseThrow(), written, options);
     }
 
@@ -169,7 +196,9 @@ final class UploadRequests {
     }
 
     private static Receipt receipt(String name, Written written, UploadOptions options) {
-        long bytes = options.isPartial() ? EntryContent.size(written.entry()) : written.content().bytes();
+        long bytes = options.isPartial()
+                ? EntryContent.size(written.entry())
+                : written.content().bytes();
         return new Receipt(name, bytes, written.content().md5());
     }
 
@@ -177,8 +206,15 @@ final class UploadRequests {
     private static Response created(Request request, List<Receipt> receipts) {
         Receipt first = receipts.getFirst();
         JsonObject json = first.json();
-        if (receipts.size() > 1) json.raw("files", JsonText.array(receipts.stream().map(each -> each.json().toString()).toList()));
+        if (receipts.size() > 1)
+            json.raw(
+                    "files",
+                    JsonText.array(receipts.stream()
+                            .map(each -> each.json().toString())
+                            .toList()));
         return JsonResponses.of(request, 201, json)
-                .header(CONTENT_MD5, Base64.getEncoder().encodeToString(first.md5().toByteArray()));
+                .header(
+                        CONTENT_MD5,
+                        Base64.getEncoder().encodeToString(first.md5().toByteArray()));
     }
 }

@@ -2,12 +2,12 @@ package dev.kelpfs.filer.replication;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.TreeVisitor;
-import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.DirectoryDigest;
 import java.io.IOException;
@@ -50,7 +50,8 @@ public final class Digests {
     DirectoryDigest digest(EntryPath directory) throws IOException {
         MessageDigest hash = sha256();
         long[] entries = new long[1];
-        CodedOutputStream out = CodedOutputStream.newInstance(new DigestOutputStream(OutputStream.nullOutputStream(), hash));
+        CodedOutputStream out =
+                CodedOutputStream.newInstance(new DigestOutputStream(OutputStream.nullOutputStream(), hash));
         out.useDeterministicSerialization();
         boolean hasEventFiles = directory.equals(StateStream.EVENT_FILES.parent());
         namespace.list(directory, NameRange.ALL, entry -> {
@@ -62,8 +63,11 @@ public final class Digests {
             return true;
         });
         out.flush();
-        return DirectoryDigest.newBuilder().setDirectory(directory.toString()).setEntries(entries[0])
-                .setDigest(ByteString.copyFrom(hash.digest())).build();
+        return DirectoryDigest.newBuilder()
+                .setDirectory(directory.toString())
+                .setEntries(entries[0])
+                .setDigest(ByteString.copyFrom(hash.digest()))
+                .build();
     }
 
     private static MessageDigest sha256() {

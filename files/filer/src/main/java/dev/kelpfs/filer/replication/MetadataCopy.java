@@ -115,7 +115,8 @@ public final class MetadataCopy implements AutoCloseable {
         try {
             return digests.hasNext();
         } catch (StatusRuntimeException failed) {
-            throw new IOException("comparison with filer " + filer + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new IOException(
+                    "comparison with filer " + filer + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         }
     }
 

@@ -25,10 +25,17 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
 
     /** Returns the registered filers, or an empty list if no master responds. */
     List<ServerAddress> list() {
-        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(group).build();
+        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder()
+                .setClientType("filer")
+                .setFilerGroup(group)
+                .build();
         try {
-            return masters.callLeader("filer listing", master -> master.listClusterNodes(request)).getClusterNodesList().stream()
-                    .map(node -> ServerAddress.parse(node.getAddress())).toList();
+            return masters
+                    .callLeader("filer listing", master -> master.listClusterNodes(request))
+                    .getClusterNodesList()
+                    .stream()
+                    .map(node -> ServerAddress.parse(node.getAddress()))
+                    .toList();
         } catch (KelpException noMaster) {
             LOG.debug("failed to list filers on the masters", noMaster);
             return List.of();
@@ -40,14 +47,22 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
      * are none.
      */
     Optional<String> conflict(int signature) {
-        return list().stream().filter(filer -> hasDifferentStore(filer, signature)).findFirst()
-                .map(filer -> "filer " + filer + " in this cluster has a separate metadata store, so neither filer would see the other's" + " files. Start all filers with the same -filerGroup to replicate between them, or give" + " this one a unique -filerGroup to run it standalone");
+        return list().stream()
+                .filter(filer -> hasDifferentStore(filer, signature))
+                .findFirst()
+                .map(filer -> "filer " + filer
+                        + " in this cluster has a separate metadata store, so neither filer would see the other's"
+                        + " files. Start all filers with the same -filerGroup to replicate between them, or give"
+                        + " this one a unique -filerGroup to run it standalone");
     }
 
     private boolean hasDifferentStore(ServerAddress filer, int signature) {
         try {
-            return SeaweedFilerGrpc.newBlockingStub(channels.to(filer)).withDeadlineAfter(RPC_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()).getSignature() != signature;
+            return SeaweedFilerGrpc.newBlockingStub(channels.to(filer))
+                            .withDeadlineAfter(RPC_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                            .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance())
+                            .getSignature()
+                    != signature;
         } catch (StatusRuntimeException unreachable) {
             // The masters also list filers that have just died, such as this one before its restart.
             return false;

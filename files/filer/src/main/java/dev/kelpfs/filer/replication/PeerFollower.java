@@ -2,10 +2,10 @@ package dev.kelpfs.filer.replication;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.namespace.changelog.LogPosition;
-import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.filesystem.data.PeerRejectedException;
 import dev.kelpfs.namespace.NamespaceException;
+import dev.kelpfs.namespace.changelog.LogPosition;
+import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.wire.filer.GetFilerConfigurationRequest;
@@ -48,12 +48,14 @@ final class PeerFollower implements AutoCloseable {
     private volatile ReceivedStates states;
     /** Number of changes applied on earlier streams. */
     private final AtomicLong appliedBefore = new AtomicLong();
+
     private volatile long completeNanos;
     private volatile boolean wasComplete;
     /** Arrival time of this stream's latest mark, or 0 if there has been none. */
     private long markTicks;
     /** Time at which the last message was received or applied. */
     private volatile long messageNanos;
+
     private volatile String problem = "not connected yet";
     private volatile boolean isRejected;
     private volatile boolean isAccepted;
@@ -133,7 +135,8 @@ final class PeerFollower implements AutoCloseable {
     /** Cancels the copy if the stream goes idle. Messages arrive regularly no matter how much there is to copy. */
     private void cancelWhenIdle(Context.CancellableContext copying) {
         try {
-            while (parts.ticker().since(messageNanos).compareTo(IDLE_TIMEOUT) < 0) parts.ticker().sleep(RETRY_INTERVAL);
+            while (parts.ticker().since(messageNanos).compareTo(IDLE_TIMEOUT) < 0)
+                parts.ticker().sleep(RETRY_INTERVAL);
             copying.cancel(new IOException("no message received for " + IDLE_TIMEOUT.toSeconds() + " s"));
         } catch (InterruptedException copied) {
             Thread.currentThread().interrupt();
@@ -148,10 +151,13 @@ final class PeerFollower implements AutoCloseable {
      */
     private String follow(boolean once) throws NamespaceException, IOException {
         ManagedChannel channel = parts.channels().to(address);
-        int found = SeaweedFilerGrpc.newBlockingStub(channel).withDeadlineAfter(CONFIGURATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()).getSignature();
+        int found = SeaweedFilerGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(CONFIGURATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance())
+                .getSignature();
         if (found == parts.log().signature()) {
-            return "its metadata store is a copy of this filer's; move one of the two aside, and that filer will" + " resync all metadata";
+            return "its metadata store is a copy of this filer's; move one of the two aside, and that filer will"
+                    + " resync all metadata";
         }
         signature = found;
         parts.log().recordVersions();
@@ -165,10 +171,14 @@ final class PeerFollower implements AutoCloseable {
         appliedBefore.addAndGet(states.applied());
         states = received(parts);
         markTicks = 0;
-        FollowRequest request = FollowRequest.newBuilder().setSignature(parts.log().signature())
-                .setSinceNs(saved.nanos()).setStart(saved.start()).build();
+        FollowRequest request = FollowRequest.newBuilder()
+                .setSignature(parts.log().signature())
+                .setSinceNs(saved.nanos())
+                .setStart(saved.start())
+                .build();
         try {
-            Iterator<PathStates> messages = FilerReplicationGrpc.newBlockingStub(channel).follow(request);
+            Iterator<PathStates> messages =
+                    FilerReplicationGrpc.newBlockingStub(channel).follow(request);
             while (messages.hasNext()) {
                 PathStates message = messages.next();
                 apply(message);
@@ -178,8 +188,9 @@ final class PeerFollower implements AutoCloseable {
         } catch (StatusRuntimeException rpcFailure) {
             return switch (rpcFailure.getStatus().getCode()) {
                 case UNIMPLEMENTED -> "it is a SeaweedFS filer; only Kelp filers can replicate from each other";
-                case FAILED_PRECONDITION -> throw new PeerRejectedException(
-                        "filer " + address + " rejected this filer: " + rpcFailure.getStatus().getDescription());
+                case FAILED_PRECONDITION ->
+                    throw new PeerRejectedException("filer " + address + " rejected this filer: "
+                            + rpcFailure.getStatus().getDescription());
                 default -> throw rpcFailure;
             };
         }
@@ -207,7 +218,8 @@ final class PeerFollower implements AutoCloseable {
 
     private void save(LogPosition position) throws IOException {
         boolean isFirst = position.start() != saved.start() || saved.nanos() == 0;
-        if (!position.supersedes(saved) || (!isFirst && parts.ticker().since(savedNanos).compareTo(CHECKPOINT_INTERVAL) < 0)) return;
+        if (!position.supersedes(saved)
+                || (!isFirst && parts.ticker().since(savedNanos).compareTo(CHECKPOINT_INTERVAL) < 0)) return;
         StoreTransaction change = parts.log().begin();
         change.putValue(positionKey(signature), position.encode());
         parts.log().commit(change);
@@ -240,8 +252,13 @@ final class PeerFollower implements AutoCloseable {
 
     FollowedFiler status() {
         long behind = wasComplete ? parts.ticker().since(completeNanos).toMillis() : NEVER;
-        return FollowedFiler.newBuilder().setAddress(address.toString()).setSignature(signature)
-                .setBehindMillis(behind).setApplied(appliedBefore.get() + states.applied()).setProblem(problem).build();
+        return FollowedFiler.newBuilder()
+                .setAddress(address.toString())
+                .setSignature(signature)
+                .setBehindMillis(behind)
+                .setApplied(appliedBefore.get() + states.applied())
+                .setProblem(problem)
+                .build();
     }
 
     @Override

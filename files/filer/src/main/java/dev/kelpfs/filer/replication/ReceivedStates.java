@@ -1,13 +1,13 @@
 package dev.kelpfs.filer.replication;
 
-import dev.kelpfs.namespace.changelog.EntryVersion;
-import dev.kelpfs.namespace.changelog.Origin;
-import dev.kelpfs.filesystem.data.KnownFilers;
+import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.data.KnownFilers;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.PathState;
-import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.namespace.changelog.EntryVersion;
+import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.wire.kelp.PathStates;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -38,6 +38,7 @@ final class ReceivedStates {
     private final LongAdder applied = new LongAdder();
     /** Number of deferred directories at the latest mark; the next field holds that mark's position. */
     private int deletedBeforeMark;
+
     private long markNanos;
 
     /**
@@ -74,7 +75,8 @@ final class ReceivedStates {
         List<PathState> files = new ArrayList<>();
         for (dev.kelpfs.wire.kelp.PathState sent : message.getStatesList()) {
             PathState state = state(sent);
-            boolean isFile = state.entry().filter(entry -> !EntryMode.isDirectory(entry)).isPresent();
+            boolean isFile =
+                    state.entry().filter(entry -> !EntryMode.isDirectory(entry)).isPresent();
             if (isFile) {
                 files.add(state);
             } else {
@@ -84,7 +86,8 @@ final class ReceivedStates {
             }
         }
         applyInParallel(files);
-        if (!message.getComplete() && !message.getPassedMark()) return deletedDirectories.isEmpty() ? message.getPositionNs() : 0;
+        if (!message.getComplete() && !message.getPassedMark())
+            return deletedDirectories.isEmpty() ? message.getPositionNs() : 0;
         settle(message.getComplete() ? deletedDirectories : deletedDirectories.subList(0, deletedBeforeMark));
         long settledNanos = deletedDirectories.isEmpty() ? message.getPositionNs() : markNanos;
         deletedBeforeMark = deletedDirectories.size();
@@ -124,7 +127,8 @@ final class ReceivedStates {
         // Bottom-up, because a directory can be empty only after its subdirectories are gone.
         directories.sort(Comparator.comparing(PathState::path).reversed());
         for (PathState directory : directories) {
-            if (apply(directory) == PathState.Outcome.HAS_CONTENTS) namespace.restore(directory.path(), directory.version());
+            if (apply(directory) == PathState.Outcome.HAS_CONTENTS)
+                namespace.restore(directory.path(), directory.version());
         }
         directories.clear();
     }
@@ -137,8 +141,12 @@ final class ReceivedStates {
 
     private static PathState state(dev.kelpfs.wire.kelp.PathState sent) {
         return new PathState(
-                EntryPath.parse(sent.getPath()), sent.hasEntry() ? Optional.of(sent.getEntry()) : Optional.empty(),
-                EntryVersion.of(sent.getVersion()), new Origin(sent.getSignaturesList(), sent.getIsFromOtherCluster()),
-                sent.getRenamedPathsList(), sent.getLinkId(), sent.getLinkState());
+                EntryPath.parse(sent.getPath()),
+                sent.hasEntry() ? Optional.of(sent.getEntry()) : Optional.empty(),
+                EntryVersion.of(sent.getVersion()),
+                new Origin(sent.getSignaturesList(), sent.getIsFromOtherCluster()),
+                sent.getRenamedPathsList(),
+                sent.getLinkId(),
+                sent.getLinkState());
     }
 }

@@ -4,10 +4,10 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.filesystem.data.KnownFilers;
 import dev.kelpfs.filesystem.data.PeerRejectedException;
 import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.kelp.FollowedFiler;
@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,13 +40,20 @@ public final class Replication implements AutoCloseable {
      * @param knownFilers tracks the known filers
      * @param channels channels to other filers; owned by the caller and closed after this object
      */
-    public record Parts(Namespace namespace, ChangeLog log, EntryStore store, KnownFilers knownFilers, RpcChannels channels, Ticker ticker) {}
+    public record Parts(
+            Namespace namespace,
+            ChangeLog log,
+            EntryStore store,
+            KnownFilers knownFilers,
+            RpcChannels channels,
+            Ticker ticker) {}
 
     private final Parts parts;
     private final OtherFilers filers;
     private final String group;
     /** Followers by peer address. */
     private final Map<String, PeerFollower> peers = new ConcurrentSkipListMap<>();
+
     private volatile boolean isClosed;
     private Optional<PeriodicTask> task = Optional.empty();
     /** Confined to the periodic task. */
@@ -77,15 +83,22 @@ public final class Replication implements AutoCloseable {
             Optional<String> conflict = filers.conflict(parts.log().signature());
             if (conflict.isPresent()) throw new IOException(conflict.get());
             for (KnownFiler known : parts.knownFilers().list()) {
-                LOG.warn("data of deleted files is not being reclaimed: without -filerGroup, this filer cannot tell" + " whether filer {} still needs it; if that filer is permanently gone, run cluster.filers" + " -forget={} in weed shell",
-                        known.getAddress(), Integer.toHexString(known.getSignature()));
+                LOG.warn(
+                        "data of deleted files is not being reclaimed: without -filerGroup, this filer cannot tell"
+                                + " whether filer {} still needs it; if that filer is permanently gone, run cluster.filers"
+                                + " -forget={} in weed shell",
+                        known.getAddress(),
+                        Integer.toHexString(known.getSignature()));
             }
             return;
         }
         Set<String> addresses = new LinkedHashSet<>();
         filers.list().forEach(peer -> addresses.add(peer.toString()));
         // The masters may not be reachable yet.
-        parts.knownFilers().list().stream().map(KnownFiler::getAddress).filter(address -> !address.isEmpty()).forEach(addresses::add);
+        parts.knownFilers().list().stream()
+                .map(KnownFiler::getAddress)
+                .filter(address -> !address.isEmpty())
+                .forEach(addresses::add);
         Optional<PeerRejectedException> rejection = Optional.empty();
         boolean isAccepted = false;
         for (String address : addresses) {
@@ -97,8 +110,11 @@ public final class Replication implements AutoCloseable {
             } catch (PeerRejectedException rejected) {
                 rejection = Optional.of(rejected);
             } catch (IOException failed) {
-                LOG.warn("serving without the latest changes from filer {};" + " they will be applied once replication resumes: {}",
-                        address, failed.getMessage());
+                LOG.warn(
+                        "serving without the latest changes from filer {};"
+                                + " they will be applied once replication resumes: {}",
+                        address,
+                        failed.getMessage());
             }
         }
         if (rejection.isPresent() && !isAccepted) throw rejection.get();
@@ -118,7 +134,8 @@ public final class Replication implements AutoCloseable {
             PeerFollower follower = peers.get(known.getAddress());
             if (follower != null && follower.status().getSignature() == known.getSignature()) {
                 if (follower.status().getProblem().isEmpty()) {
-                    return Optional.of(Status.FAILED_PRECONDITION.withDescription("filer " + filer + " is still running; stop it first"));
+                    return Optional.of(Status.FAILED_PRECONDITION.withDescription(
+                            "filer " + filer + " is still running; stop it first"));
                 }
                 peers.remove(known.getAddress());
                 follower.close();
@@ -145,11 +162,26 @@ public final class Replication implements AutoCloseable {
      * @param self this filer's address as registered with the masters
      */
     public void start(ServerAddress self) {
-        task = Optional.of(group.isEmpty()
-                ? new PeriodicTask("filer discovery", Thread.ofVirtual().name("kelp-filer-conflicts").factory(),
-                        parts.ticker(), CONFLICT_CHECK_INTERVAL, this::reportConflicts).start()
-                : new PeriodicTask("filer discovery", Thread.ofVirtual().name("kelp-filer-replication").factory(),
-                        parts.ticker(), DISCOVERY_INTERVAL, () -> followOthers(self)).startImmediately());
+        task = Optional.of(
+                group.isEmpty()
+                        ? new PeriodicTask(
+                                        "filer discovery",
+                                        Thread.ofVirtual()
+                                                .name("kelp-filer-conflicts")
+                                                .factory(),
+                                        parts.ticker(),
+                                        CONFLICT_CHECK_INTERVAL,
+                                        this::reportConflicts)
+                                .start()
+                        : new PeriodicTask(
+                                        "filer discovery",
+                                        Thread.ofVirtual()
+                                                .name("kelp-filer-replication")
+                                                .factory(),
+                                        parts.ticker(),
+                                        DISCOVERY_INTERVAL,
+                                        () -> followOthers(self))
+                                .startImmediately());
     }
 
     private void followOthers(ServerAddress self) {
@@ -176,7 +208,11 @@ public final class Replication implements AutoCloseable {
     private String rejection() {
         // Do not require an active stream: applying a peer's first changes fails as long as writes are rejected.
         if (peers.values().stream().anyMatch(PeerFollower::isAccepted)) return "";
-        return peers.values().stream().filter(PeerFollower::isRejected).map(peer -> peer.status().getProblem()).findFirst().orElse("");
+        return peers.values().stream()
+                .filter(PeerFollower::isRejected)
+                .map(peer -> peer.status().getProblem())
+                .findFirst()
+                .orElse("");
     }
 
     private PeerFollower follow(ServerAddress peer) {
@@ -186,7 +222,8 @@ public final class Replication implements AutoCloseable {
     }
 
     public ReplicationStatus status() {
-        ReplicationStatus.Builder status = ReplicationStatus.newBuilder().setSignature(parts.log().signature());
+        ReplicationStatus.Builder status =
+                ReplicationStatus.newBuilder().setSignature(parts.log().signature());
         Set<Integer> followed = new HashSet<>();
         for (PeerFollower peer : peers.values()) {
             status.addFollowed(peer.status());
@@ -196,8 +233,11 @@ public final class Replication implements AutoCloseable {
             if (followed.contains(known.getSignature())) continue;
             String store = Integer.toHexString(known.getSignature());
             status.addFollowed(FollowedFiler.newBuilder()
-                    .setAddress(known.getAddress()).setSignature(known.getSignature()).setBehindMillis(-1)
-                    .setProblem("its store " + store + " is offline, which blocks reclaiming the data of deleted files;" + " if it is permanently gone, run cluster.filers -forget=" + store));
+                    .setAddress(known.getAddress())
+                    .setSignature(known.getSignature())
+                    .setBehindMillis(-1)
+                    .setProblem("its store " + store + " is offline, which blocks reclaiming the data of deleted files;"
+                            + " if it is permanently gone, run cluster.filers -forget=" + store));
         }
         return status.build();
     }

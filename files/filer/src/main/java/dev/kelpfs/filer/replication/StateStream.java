@@ -2,18 +2,18 @@ package dev.kelpfs.filer.replication;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.namespace.changelog.LaggedPosition;
-import dev.kelpfs.namespace.changelog.EntryVersion;
-import dev.kelpfs.namespace.changelog.EventPaths;
-import dev.kelpfs.namespace.changelog.LogPosition;
-import dev.kelpfs.namespace.changelog.RenamedData;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.data.KnownFilers;
 import dev.kelpfs.filesystem.data.PeerRejectedException;
-import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.TreeVisitor;
+import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.EntryVersion;
+import dev.kelpfs.namespace.changelog.EventPaths;
+import dev.kelpfs.namespace.changelog.LaggedPosition;
+import dev.kelpfs.namespace.changelog.LogPosition;
+import dev.kelpfs.namespace.changelog.RenamedData;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
@@ -60,7 +60,8 @@ public final class StateStream {
      *
      * @param knownFilers the registry to which the requesting filer is added
      */
-    public record Source(Namespace namespace, ChangeLog log, EntryStore store, KnownFilers knownFilers, Ticker ticker) {}
+    public record Source(
+            Namespace namespace, ChangeLog log, EntryStore store, KnownFilers knownFilers, Ticker ticker) {}
 
     private final ChangeLog log;
     private final Namespace namespace;
@@ -87,6 +88,7 @@ public final class StateStream {
      * mark.
      */
     private long markNanos = Long.MAX_VALUE;
+
     private LogPosition appliedAtMark = LogPosition.BEGINNING;
 
     public StateStream(Source source, FollowRequest request, Sender sender) {
@@ -141,7 +143,9 @@ public final class StateStream {
     private void awaitEvents(boolean wasComplete) throws IOException {
         long begin = ticker.nanos();
         try {
-            while (!log.isAnyAfter(position) && wasComplete == isComplete() && ticker.since(begin).compareTo(IDLE_INTERVAL) < 0) {
+            while (!log.isAnyAfter(position)
+                    && wasComplete == isComplete()
+                    && ticker.since(begin).compareTo(IDLE_INTERVAL) < 0) {
                 log.awaitAfter(position, wasComplete ? IDLE_INTERVAL : RENAME_POLL_INTERVAL);
             }
         } catch (InterruptedException stopping) {
@@ -226,7 +230,10 @@ public final class StateStream {
         Page page = new Page(position);
         for (PathState state : states) page.add(state);
         for (PathState state : losses) page.add(state);
-        page.states.setCaughtUp(position >= startPositionNanos).setComplete(isComplete).setPassedMark(hasPassedMark);
+        page.states
+                .setCaughtUp(position >= startPositionNanos)
+                .setComplete(isComplete)
+                .setPassedMark(hasPassedMark);
         page.send(isComplete ? applied : hasPassedMark ? appliedAtMark : LogPosition.BEGINNING);
         if (hasPassedMark || markNanos == Long.MAX_VALUE) mark();
         if (startPositionNanos == Long.MAX_VALUE) startPositionNanos = log.settledMovesNanos();
@@ -239,7 +246,8 @@ public final class StateStream {
      *
      * @param losses receives the states of paths that have lost data
      */
-    private void collect(Map<EntryPath, EventNotification> changed, List<PathState> states, List<PathState> losses) throws IOException {
+    private void collect(Map<EntryPath, EventNotification> changed, List<PathState> states, List<PathState> losses)
+            throws IOException {
         Map<EntryPath, EventNotification> next = changed;
         Set<EntryPath> seen = new HashSet<>(changed.keySet());
         while (!next.isEmpty()) {
@@ -247,13 +255,15 @@ public final class StateStream {
             for (Map.Entry<EntryPath, EventNotification> each : next.entrySet()) {
                 PathState state = state(each.getKey(), each.getValue());
                 EventNotification change = each.getValue();
-                List<FileChunk> data = (change.hasNewEntry() ? change.getNewEntry() : change.getOldEntry()).getChunksList();
+                List<FileChunk> data =
+                        (change.hasNewEntry() ? change.getNewEntry() : change.getOldEntry()).getChunksList();
                 List<FileChunk> currentChunks = state.getEntry().getChunksList();
                 boolean hasData = currentChunks.equals(data) || currentChunks.containsAll(data);
                 (hasData && state.hasEntry() ? states : losses).add(state);
                 Set<EntryPath> places = new LinkedHashSet<>();
                 if (!state.hasEntry()) log.moves().currentPathOf(each.getKey()).ifPresent(places::add);
-                for (String path : hasData ? Set.<String>of() : log.renamedData().pathsOf(data)) {
+                for (String path :
+                        hasData ? Set.<String>of() : log.renamedData().pathsOf(data)) {
                     if (!path.equals(RenamedData.MORE)) places.add(EntryPath.parse(path));
                 }
                 for (EntryPath path : places) if (seen.add(path)) renamed.put(path, change);
@@ -267,8 +277,10 @@ public final class StateStream {
      * filer may still be applying some of them when the stream starts.
      */
     private boolean isKnown(SubscribeMetadataResponse event) {
-        if (sinceKnown == Long.MAX_VALUE && ticker.since(startTicks).compareTo(IN_FLIGHT_GRACE_PERIOD) >= 0) sinceKnown = log.settledNanos();
-        return event.getTsNs() > sinceKnown && event.getEventNotification().getSignaturesList().contains(request.getSignature());
+        if (sinceKnown == Long.MAX_VALUE && ticker.since(startTicks).compareTo(IN_FLIGHT_GRACE_PERIOD) >= 0)
+            sinceKnown = log.settledNanos();
+        return event.getTsNs() > sinceKnown
+                && event.getEventNotification().getSignaturesList().contains(request.getSignature());
     }
 
     private PathState state(EntryPath path, EventNotification change) throws IOException {
@@ -281,10 +293,14 @@ public final class StateStream {
             version = log.version(path);
             entry = namespace.find(path);
         } while (++attempts < MAX_ATTEMPTS && !log.version(path).equals(version));
-        PathState.Builder state = PathState.newBuilder().setPath(path.toString())
-                .addAllSignatures(change.getSignaturesList()).setIsFromOtherCluster(change.getIsFromOtherCluster());
+        PathState.Builder state = PathState.newBuilder()
+                .setPath(path.toString())
+                .addAllSignatures(change.getSignaturesList())
+                .setIsFromOtherCluster(change.getIsFromOtherCluster());
         if (!version.equals(EntryVersion.NONE)) state.setVersion(version.toWire());
-        if (entry.isPresent()) state.setEntry(entry.get()).addAllRenamedPaths(log.renamedData().pathsOf(entry.get().getChunksList()));
+        if (entry.isPresent())
+            state.setEntry(entry.get())
+                    .addAllRenamedPaths(log.renamedData().pathsOf(entry.get().getChunksList()));
         ByteString link = change.getOldEntry().getHardLinkId();
         if (!link.isEmpty() && !link.equals(state.getEntry().getHardLinkId())) {
             state.setLinkId(link).setLinkState(store.value(link).orElse(ByteString.EMPTY));
@@ -322,8 +338,11 @@ public final class StateStream {
         }
 
         void send(LogPosition applied) throws IOException {
-            sender.send(states.setPositionNs(position).setStart(log.position(position).start())
-                    .setAppliedNs(applied.nanos()).setAppliedStart(applied.start()).build());
+            sender.send(states.setPositionNs(position)
+                    .setStart(log.position(position).start())
+                    .setAppliedNs(applied.nanos())
+                    .setAppliedStart(applied.start())
+                    .build());
         }
     }
 }

@@ -35,8 +35,11 @@ record AccessTime(Instant time) {
         Instant last = Instant.ofEpochSecond(attributes.getAtime(), attributes.getAtimeNs());
         boolean isBeforeChange = !last.isAfter(Instant.ofEpochSecond(attributes.getMtime(), attributes.getMtimeNs()))
                 || !last.isAfter(Instant.ofEpochSecond(attributes.getCtime(), attributes.getCtimeNs()));
-        if (!time.isAfter(last) || (!isBeforeChange && Duration.between(last, time).compareTo(INTERVAL) < 0)) return entry;
+        if (!time.isAfter(last)
+                || (!isBeforeChange && Duration.between(last, time).compareTo(INTERVAL) < 0)) return entry;
         return entry.toBuilder()
-                .setAttributes(attributes.toBuilder().setAtime(time.getEpochSecond()).setAtimeNs(time.getNano())).build();
+                .setAttributes(
+                        attributes.toBuilder().setAtime(time.getEpochSecond()).setAtimeNs(time.getNano()))
+                .build();
     }
 }

@@ -59,26 +59,28 @@ final class CallCompletion {
     /** Returns the code that Kelp clients receive for a failure. */
     static ErrorCode code(Exception failure) {
         return switch (failure) {
-            case NamespaceException rejected -> switch (rejected.reason()) {
-                case NOT_FOUND -> ErrorCode.ENTRY_NOT_FOUND;
-                case ALREADY_EXISTS -> ErrorCode.ENTRY_EXISTS;
-                case IS_DIRECTORY -> ErrorCode.IS_DIRECTORY;
-                case IS_FILE -> ErrorCode.IS_FILE;
-                case NOT_EMPTY -> ErrorCode.NOT_EMPTY;
-                case PRECONDITION_FAILED -> ErrorCode.PRECONDITION_FAILED;
-                case NAME_TOO_LONG -> ErrorCode.NAME_TOO_LONG;
-                case READ_ONLY -> ErrorCode.READ_ONLY;
-                case WRITE_ONCE -> ErrorCode.WRITE_ONCE;
-                case BUSY -> ErrorCode.BUSY;
-                case INVALID -> ErrorCode.OTHER;
-            };
+            case NamespaceException rejected ->
+                switch (rejected.reason()) {
+                    case NOT_FOUND -> ErrorCode.ENTRY_NOT_FOUND;
+                    case ALREADY_EXISTS -> ErrorCode.ENTRY_EXISTS;
+                    case IS_DIRECTORY -> ErrorCode.IS_DIRECTORY;
+                    case IS_FILE -> ErrorCode.IS_FILE;
+                    case NOT_EMPTY -> ErrorCode.NOT_EMPTY;
+                    case PRECONDITION_FAILED -> ErrorCode.PRECONDITION_FAILED;
+                    case NAME_TOO_LONG -> ErrorCode.NAME_TOO_LONG;
+                    case READ_ONLY -> ErrorCode.READ_ONLY;
+                    case WRITE_ONCE -> ErrorCode.WRITE_ONCE;
+                    case BUSY -> ErrorCode.BUSY;
+                    case INVALID -> ErrorCode.OTHER;
+                };
             case EntryPathException invalid when invalid.isTooLong() -> ErrorCode.NAME_TOO_LONG;
             case LogTruncatedException _ -> ErrorCode.LOG_TRUNCATED;
-            case KelpException cluster -> switch (cluster.reason()) {
-                case NO_SPACE -> ErrorCode.NO_SPACE;
-                case UNAVAILABLE -> ErrorCode.CLUSTER_UNAVAILABLE;
-                case OTHER -> ErrorCode.OTHER;
-            };
+            case KelpException cluster ->
+                switch (cluster.reason()) {
+                    case NO_SPACE -> ErrorCode.NO_SPACE;
+                    case UNAVAILABLE -> ErrorCode.CLUSTER_UNAVAILABLE;
+                    case OTHER -> ErrorCode.OTHER;
+                };
             case StatusException chosen when chosen.getTrailers() != null -> ErrorCode.of(chosen);
             default -> ErrorCode.OTHER;
         };
@@ -96,11 +98,13 @@ final class CallCompletion {
     static Status status(Exception failed) {
         return switch (failed) {
             case StatusException chosen -> chosen.getStatus();
-            case NamespaceException rejected when rejected.reason() == NamespaceException.Reason.PRECONDITION_FAILED ->
-                    Status.FAILED_PRECONDITION.withDescription(rejected.getMessage());
+            case NamespaceException rejected
+            when rejected.reason() == NamespaceException.Reason.PRECONDITION_FAILED ->
+                Status.FAILED_PRECONDITION.withDescription(rejected.getMessage());
             case NamespaceException rejected -> Status.UNKNOWN.withDescription(rejected.getMessage());
             case EntryPathException invalidPath -> Status.INVALID_ARGUMENT.withDescription(invalidPath.getMessage());
-            case KelpException masters when masters.getCause() instanceof StatusRuntimeException rpcFailure
+            case KelpException masters
+            when masters.getCause() instanceof StatusRuntimeException rpcFailure
                     && rpcFailure.getStatus().getCode() == Status.Code.INVALID_ARGUMENT -> rpcFailure.getStatus();
             case KelpException masters -> Status.UNKNOWN.withDescription(masters.getMessage());
             case PeerRejectedException rejection -> Status.FAILED_PRECONDITION.withDescription(rejection.getMessage());
@@ -122,6 +126,9 @@ final class CallCompletion {
      * @throws StatusException INVALID_ARGUMENT, naming the field, if it is missing
      */
     static void require(boolean isPresent, String part) throws StatusException {
-        if (!isPresent) throw Status.INVALID_ARGUMENT.withDescription("request is missing the " + part).asException();
+        if (!isPresent)
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("request is missing the " + part)
+                    .asException();
     }
 }

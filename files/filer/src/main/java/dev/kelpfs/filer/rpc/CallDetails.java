@@ -13,7 +13,8 @@ import io.grpc.Status;
 /** Per-call metadata: the caller's address and the response trailer. */
 final class CallDetails {
     private static final Context.Key<CallDetails> KEY = Context.key("kelp-filer-call");
-    private static final Metadata.Key<String> SNAPSHOT = Metadata.Key.of("sw-list-snapshot-ts-ns", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> SNAPSHOT =
+            Metadata.Key.of("sw-list-snapshot-ts-ns", Metadata.ASCII_STRING_MARSHALLER);
 
     private final String caller;
     private volatile long snapshotNanos;
@@ -40,7 +41,8 @@ final class CallDetails {
     static ServerInterceptor interceptor() {
         return new ServerInterceptor() {
             @Override
-            public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+            public <Q, A> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
                 Object peer = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
                 String address = String.valueOf(peer);
                 CallDetails details = new CallDetails(address.substring(address.indexOf('/') + 1));

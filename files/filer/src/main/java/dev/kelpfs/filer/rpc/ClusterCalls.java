@@ -12,7 +12,6 @@ import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.rules.DefaultPlacement;
 import dev.kelpfs.namespace.rules.PathRules;
-import dev.kelpfs.wire.filer.FilerConf.PathConf;
 import dev.kelpfs.wire.filer.AssignVolumeRequest;
 import dev.kelpfs.wire.filer.AssignVolumeResponse;
 import dev.kelpfs.wire.filer.Collection;
@@ -20,6 +19,7 @@ import dev.kelpfs.wire.filer.CollectionListRequest;
 import dev.kelpfs.wire.filer.CollectionListResponse;
 import dev.kelpfs.wire.filer.DeleteCollectionRequest;
 import dev.kelpfs.wire.filer.DeleteCollectionResponse;
+import dev.kelpfs.wire.filer.FilerConf.PathConf;
 import dev.kelpfs.wire.filer.Locations;
 import dev.kelpfs.wire.filer.LookupVolumeRequest;
 import dev.kelpfs.wire.filer.LookupVolumeResponse;
@@ -58,15 +58,24 @@ final class ClusterCalls {
         try {
             AssignRequest wanted = wanted(request);
             AssignResponse place = assign(wanted);
-            boolean hasPreference = !wanted.getDataCenter().isEmpty() || !wanted.getRack().isEmpty() || !wanted.getDataNode().isEmpty();
+            boolean hasPreference = !wanted.getDataCenter().isEmpty()
+                    || !wanted.getRack().isEmpty()
+                    || !wanted.getDataNode().isEmpty();
             // The requested placement is only a preference, so retry without it.
             if (!place.getError().isEmpty() && hasPreference) {
-                place = assign(wanted.toBuilder().clearDataCenter().clearRack().clearDataNode().build());
+                place = assign(wanted.toBuilder()
+                        .clearDataCenter()
+                        .clearRack()
+                        .clearDataNode()
+                        .build());
             }
             if (!place.getError().isEmpty()) return failed(place.getError());
             AssignVolumeResponse.Builder response = AssignVolumeResponse.newBuilder()
-                    .setFileId(place.getFid()).setCount((int) place.getCount()).setAuth(place.getAuth())
-                    .setCollection(wanted.getCollection()).setReplication(wanted.getReplication())
+                    .setFileId(place.getFid())
+                    .setCount((int) place.getCount())
+                    .setAuth(place.getAuth())
+                    .setCollection(wanted.getCollection())
+                    .setReplication(wanted.getReplication())
                     .setLocation(location(place.getLocation()));
             place.getReplicasList().forEach(replica -> response.addReplicas(location(replica)));
             return response.build();
@@ -80,8 +89,12 @@ final class ClusterCalls {
         if (path.isPresent()) namespace.requireBucketName(path.get());
         Optional<String> bucket = path.isPresent() ? namespace.bucketOf(path.get()) : Optional.empty();
         PathConf rule = path.map(rules.get()::at).orElse(PathConf.getDefaultInstance());
-        if (rule.getReadOnly()) throw new NamespaceException(NamespaceException.Reason.READ_ONLY, rules.get().describeReadOnly(rule));
-        Ttl ttl = request.getTtlSec() != 0 || path.isEmpty() ? Ttl.covering(request.getTtlSec()) : namespace.dataTtl(path.get());
+        if (rule.getReadOnly())
+            throw new NamespaceException(
+                    NamespaceException.Reason.READ_ONLY, rules.get().describeReadOnly(rule));
+        Ttl ttl = request.getTtlSec() != 0 || path.isEmpty()
+                ? Ttl.covering(request.getTtlSec())
+                : namespace.dataTtl(path.get());
         return AssignRequest.newBuilder()
                 .setCount(Math.max(1, request.getCount()))
                 .setCollection(defaults.collection(request.getCollection(), rule, bucket))
@@ -120,11 +133,16 @@ final class ClusterCalls {
         for (String text : request.getVolumeIdsList()) {
             VolumeId volume = volume(text);
             List<Location> servers = cluster.locate(volume);
-            if (servers.isEmpty()) throw Status.UNKNOWN.withDescription("volume " + text + " not found").asException();
+            if (servers.isEmpty())
+                throw Status.UNKNOWN
+                        .withDescription("volume " + text + " not found")
+                        .asException();
             Locations.Builder locations = Locations.newBuilder();
             servers.forEach(server -> locations.addLocations(dev.kelpfs.wire.filer.Location.newBuilder()
-                    .setUrl(server.url()).setPublicUrl(server.publicUrl())
-                    .setGrpcPort(server.grpcPort()).setDataCenter(server.dataCenter())));
+                    .setUrl(server.url())
+                    .setPublicUrl(server.publicUrl())
+                    .setGrpcPort(server.grpcPort())
+                    .setDataCenter(server.dataCenter())));
             response.putLocationsMap(text, locations.build());
         }
         return response.build();
@@ -144,8 +162,10 @@ final class ClusterCalls {
                 .setIncludeEcVolumes(request.getIncludeEcVolumes())
                 .build();
         CollectionListResponse.Builder response = CollectionListResponse.newBuilder();
-        cluster.callLeader("collection listing", master -> master.collectionList(wanted)).getCollectionsList()
-                .forEach(collection -> response.addCollections(Collection.newBuilder().setName(collection.getName())));
+        cluster.callLeader("collection listing", master -> master.collectionList(wanted))
+                .getCollectionsList()
+                .forEach(collection ->
+                        response.addCollections(Collection.newBuilder().setName(collection.getName())));
         return response.build();
     }
 
@@ -156,27 +176,37 @@ final class ClusterCalls {
      */
     DeleteCollectionResponse deleteCollection(DeleteCollectionRequest request) throws NamespaceException, IOException {
         if (!request.getCollection().isEmpty()) namespace.requireDeletable(request.getCollection());
-        CollectionDeleteRequest wanted = CollectionDeleteRequest.newBuilder().setName(request.getCollection()).build();
-        cluster.callLeader("deletion of collection " + request.getCollection(), master -> master.collectionDelete(wanted));
+        CollectionDeleteRequest wanted = CollectionDeleteRequest.newBuilder()
+                .setName(request.getCollection())
+                .build();
+        cluster.callLeader(
+                "deletion of collection " + request.getCollection(), master -> master.collectionDelete(wanted));
         return DeleteCollectionResponse.getDefaultInstance();
     }
 
     StatisticsResponse statistics(StatisticsRequest request) throws KelpException {
         var wanted = dev.kelpfs.wire.master.StatisticsRequest.newBuilder()
                 .setReplication(first(request.getReplication(), defaults.replication()))
-                .setCollection(request.getCollection()).setTtl(request.getTtl()).setDiskType(request.getDiskType())
+                .setCollection(request.getCollection())
+                .setTtl(request.getTtl())
+                .setDiskType(request.getDiskType())
                 .build();
         var all = cluster.callLeader("statistics", master -> master.statistics(wanted));
         return StatisticsResponse.newBuilder()
-                .setTotalSize(all.getTotalSize()).setUsedSize(all.getUsedSize()).setFileCount(all.getFileCount())
-                .setLogicalTotalSize(all.getLogicalTotalSize()).setLogicalUsedSize(all.getLogicalUsedSize())
+                .setTotalSize(all.getTotalSize())
+                .setUsedSize(all.getUsedSize())
+                .setFileCount(all.getFileCount())
+                .setLogicalTotalSize(all.getLogicalTotalSize())
+                .setLogicalUsedSize(all.getLogicalUsedSize())
                 .build();
     }
 
     private static dev.kelpfs.wire.filer.Location location(dev.kelpfs.wire.master.Location server) {
         return dev.kelpfs.wire.filer.Location.newBuilder()
-                .setUrl(server.getUrl()).setPublicUrl(server.getPublicUrl())
-                .setGrpcPort(server.getGrpcPort()).setDataCenter(server.getDataCenter())
+                .setUrl(server.getUrl())
+                .setPublicUrl(server.getPublicUrl())
+                .setGrpcPort(server.getGrpcPort())
+                .setDataCenter(server.getDataCenter())
                 .build();
     }
 }

@@ -54,6 +54,7 @@ import java.util.function.Supplier;
 public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     /** Extended attribute that holds the id of an open file's exclusive writer. */
     private static final String WRITER_KEY = "Kelp-Writer";
+
     private static final int MAX_PIECE_BYTES = 256 << 10;
 
     private final Namespace namespace;
@@ -112,14 +113,22 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
 
     @Override
     public void assign(AssignVolumeRequest request, StreamObserver<AssignedData> out) {
-        CallCompletion.respond(out, () -> AssignedData.newBuilder().setPlace(cluster.assign(request))
-                .setSynced(!request.getPath().isEmpty() && rules.get().at(EntryPath.parse(request.getPath())).getFsync()).build());
+        CallCompletion.respond(
+                out,
+                () -> AssignedData.newBuilder()
+                        .setPlace(cluster.assign(request))
+                        .setSynced(!request.getPath().isEmpty()
+                                && rules.get()
+                                        .at(EntryPath.parse(request.getPath()))
+                                        .getFsync())
+                        .build());
     }
 
     private EntryOutcome create(ConditionalCreate request) throws StatusException, IOException {
         CreateEntryRequest create = request.getCreate();
         require(!create.getEntry().getName().isEmpty(), "entry name");
-        EntryPath path = EntryCalls.path(create.getDirectory(), create.getEntry().getName());
+        EntryPath path =
+                EntryCalls.path(create.getDirectory(), create.getEntry().getName());
         WriteOptions options = WriteOptions.DEFAULT
                 .with(request.getNeedsDirectory() ? Parents.REQUIRED : Parents.CREATED_UNLESS_FILE)
                 .from(new Origin(create.getSignaturesList(), create.getIsFromOtherCluster()))
@@ -128,7 +137,9 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         try {
             Written written = namespace.create(path, withTimestamps(create.getEntry()), options);
             manifestWriter.written(path, written.entry());
-            return EntryOutcome.newBuilder().setEntry(withoutData(written.entry())).build();
+            return EntryOutcome.newBuilder()
+                    .setEntry(withoutData(written.entry()))
+                    .build();
         } catch (NamespaceException rejected) {
             EntryOutcome.Builder outcome = rejection(rejected);
             namespace.find(path).ifPresent(known -> outcome.setEntry(withoutData(known)));
@@ -154,8 +165,14 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         EntryPath from = EntryPath.parse(request.getFrom());
         EntryPath to = EntryPath.parse(request.getTo());
         try {
-            namespace.rename(from, to, new RenameOptions(request.getReplaces(), false, Precondition.NONE,
-                    new Origin(request.getSignaturesList(), false)));
+            namespace.rename(
+                    from,
+                    to,
+                    new RenameOptions(
+                            request.getReplaces(),
+                            false,
+                            Precondition.NONE,
+                            new Origin(request.getSignaturesList(), false)));
             return EntryOutcome.getDefaultInstance();
         } catch (NamespaceException rejected) {
             return rejection(rejected).build();
@@ -167,12 +184,19 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         EntryPath path = EntryPath.parse(request.getPath());
         try {
             if (request.getPiece().getContent().isEmpty()) return write(path, request);
-            require(request.getPiece().getContent().size() <= MAX_PIECE_BYTES, "content piece (at most " + MAX_PIECE_BYTES + " bytes)");
+            require(
+                    request.getPiece().getContent().size() <= MAX_PIECE_BYTES,
+                    "content piece (at most " + MAX_PIECE_BYTES + " bytes)");
             // Checked before anything is stored, and again when the chunk is added.
             Entry file = writable(namespace.find(path), path, request);
             Ttl ttl = Ttl.covering(Math.max(0, file.getAttributes().getTtlSec()));
-            return files.write(path, request.getPiece().getContent(), terms(request.getPiece(), ttl),
-                    stored -> write(path, request.toBuilder().addChunks(stored).build()).toBuilder().setStored(stored).build());
+            return files.write(
+                    path,
+                    request.getPiece().getContent(),
+                    terms(request.getPiece(), ttl),
+                    stored -> write(path, request.toBuilder().addChunks(stored).build()).toBuilder()
+                            .setStored(stored)
+                            .build());
         } catch (NamespaceException rejected) {
             return rejection(rejected).build();
         }
@@ -183,8 +207,11 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
      * to inflate all of it for every range read.
      */
     static WriteSpec terms(ContentPiece piece, Ttl ttl) {
-        return WriteSpec.of(WriteSpec.NOT_COMPRESSED, piece.getContent().size()).at(piece.getOffset())
-                .modified(piece.getModifiedTsNs()).withTtl(ttl).withSync(piece.getSynced() ? Optional.of(true) : Optional.empty())
+        return WriteSpec.of(WriteSpec.NOT_COMPRESSED, piece.getContent().size())
+                .at(piece.getOffset())
+                .modified(piece.getModifiedTsNs())
+                .withTtl(ttl)
+                .withSync(piece.getSynced() ? Optional.of(true) : Optional.empty())
                 .placed(new Place("", piece.getReplication(), "", "", "", ""));
     }
 
@@ -192,39 +219,49 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         WriteOptions defaults = WriteOptions.DEFAULT.withoutParents();
         WriteOptions options = request.getLast() ? defaults.complete() : defaults;
         Written written = namespace.edit(
-                path, current -> written(writable(current, path, request), request), request.getDurable() ? options.durably() : options);
+                path,
+                current -> written(writable(current, path, request), request),
+                request.getDurable() ? options.durably() : options);
         manifestWriter.written(path, written.entry());
         return EntryOutcome.getDefaultInstance();
     }
 
-    private static Entry writable(Optional<Entry> current, EntryPath path, ContentWrite request) throws NamespaceException {
+    private static Entry writable(Optional<Entry> current, EntryPath path, ContentWrite request)
+            throws NamespaceException {
         Entry file = current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
         if (EntryMode.isDirectory(file)) throw new NamespaceException(Reason.IS_DIRECTORY, path);
         if (!request.getWriter().equals(file.getExtendedMap().get(WRITER_KEY))) {
-            throw new NamespaceException(Reason.PRECONDITION_FAILED, path + " was taken over by another writer or closed by another client");
+            throw new NamespaceException(
+                    Reason.PRECONDITION_FAILED, path + " was taken over by another writer or closed by another client");
         }
         if (!file.getContent().isEmpty()) {
             throw new NamespaceException(Reason.INVALID, path + " has inline content; rewrite the whole file");
         }
         if (EntryContent.isRemoteOnly(file)) {
-            throw new NamespaceException(Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
+            throw new NamespaceException(
+                    Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
         }
         return file;
     }
 
     private Entry written(Entry file, ContentWrite request) {
         Instant now = clock.instant();
-        Entry.Builder extended = ContentAttributes.remove(file.toBuilder()).addAllChunks(request.getChunksList())
-                .setAttributes(file.getAttributes().toBuilder().clearMd5()
-                        .setMtime(now.getEpochSecond()).setMtimeNs(now.getNano())
-                        .setCtime(now.getEpochSecond()).setCtimeNs(now.getNano()));
+        Entry.Builder extended = ContentAttributes.remove(file.toBuilder())
+                .addAllChunks(request.getChunksList())
+                .setAttributes(file.getAttributes().toBuilder()
+                        .clearMd5()
+                        .setMtime(now.getEpochSecond())
+                        .setMtimeNs(now.getNano())
+                        .setCtime(now.getEpochSecond())
+                        .setCtimeNs(now.getNano()));
         if (request.getLast()) extended.removeExtended(WRITER_KEY);
         return extended.build();
     }
 
     private static EntryOutcome.Builder rejection(NamespaceException rejected) {
         EntryRefusal kind = rejected.reason() == Reason.PRECONDITION_FAILED
-                ? EntryRefusal.ENTRY_HAS_OTHER_WRITER : EntryTransaction.kind(rejected);
+                ? EntryRefusal.ENTRY_HAS_OTHER_WRITER
+                : EntryTransaction.kind(rejected);
         return EntryOutcome.newBuilder().setRefusal(kind).setReason(String.valueOf(rejected.getMessage()));
     }
 }

@@ -58,12 +58,17 @@ final class EntryCalls {
         this.clock = clock;
     }
 
-    LookupDirectoryEntryResponse lookup(LookupDirectoryEntryRequest request) throws StatusException, NamespaceException, IOException {
+    LookupDirectoryEntryResponse lookup(LookupDirectoryEntryRequest request)
+            throws StatusException, NamespaceException, IOException {
         EntryPath path = path(request.getDirectory(), request.getName());
         long fence = log.latestNanos();
-        Entry entry = ImpliedDirectory.hide(namespace.find(path)).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
+        Entry entry = ImpliedDirectory.hide(namespace.find(path))
+                .orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
         return LookupDirectoryEntryResponse.newBuilder()
-                .setEntry(ChunkIds.withText(entry)).setLogTsNs(fence).setLogSignature(log.signature()).build();
+                .setEntry(ChunkIds.withText(entry))
+                .setLogTsNs(fence)
+                .setLogSignature(log.signature())
+                .build();
     }
 
     /**
@@ -71,11 +76,13 @@ final class EntryCalls {
      *
      * @param baseOptions the writer's default options
      */
-    CreateEntryResponse create(CreateEntryRequest request, WriteOptions baseOptions) throws StatusException, NamespaceException, IOException {
+    CreateEntryResponse create(CreateEntryRequest request, WriteOptions baseOptions)
+            throws StatusException, NamespaceException, IOException {
         require(request.hasEntry(), "entry");
         require(!request.getEntry().getName().isEmpty(), "entry name");
         long fence = log.latestNanos();
-        CreateEntryResponse.Builder response = CreateEntryResponse.newBuilder().setLogTsNs(fence).setLogSignature(log.signature());
+        CreateEntryResponse.Builder response =
+                CreateEntryResponse.newBuilder().setLogTsNs(fence).setLogSignature(log.signature());
         try {
             EntryPath path = path(request.getDirectory(), request.getEntry().getName());
             WriteOptions options = baseOptions
@@ -91,12 +98,15 @@ final class EntryCalls {
             return respond(response, rejected);
         } catch (EntryPathException invalidPath) {
             if (!invalidPath.isTooLong()) throw invalidPath;
-            return response.setError(invalidPath.getMessage()).setErrorCode(FilerError.ENTRY_NAME_TOO_LONG).build();
+            return response.setError(invalidPath.getMessage())
+                    .setErrorCode(FilerError.ENTRY_NAME_TOO_LONG)
+                    .build();
         }
     }
 
     /** Returns the errors that clients expect in the response body, and rethrows the rest. */
-    private static CreateEntryResponse respond(CreateEntryResponse.Builder response, NamespaceException rejected) throws NamespaceException {
+    private static CreateEntryResponse respond(CreateEntryResponse.Builder response, NamespaceException rejected)
+            throws NamespaceException {
         FilerError code = switch (rejected.reason()) {
             case ALREADY_EXISTS -> FilerError.ENTRY_ALREADY_EXISTS;
             case IS_DIRECTORY -> FilerError.EXISTING_IS_DIRECTORY;
@@ -106,7 +116,9 @@ final class EntryCalls {
             case INVALID -> FilerError.OK;
             case NOT_FOUND, NOT_EMPTY, READ_ONLY, WRITE_ONCE, BUSY -> throw rejected;
         };
-        return response.setError(CallCompletion.inBand(rejected)).setErrorCode(code).build();
+        return response.setError(CallCompletion.inBand(rejected))
+                .setErrorCode(code)
+                .build();
     }
 
     UpdateEntryResponse update(UpdateEntryRequest request) throws StatusException, NamespaceException, IOException {
@@ -114,12 +126,18 @@ final class EntryCalls {
         require(!request.getEntry().getName().isEmpty(), "entry name");
         EntryPath path = path(request.getDirectory(), request.getEntry().getName());
         long fence = log.latestNanos();
-        Written written = namespace.edit(path, current -> request.getEntry(), WriteOptions.DEFAULT
-                .from(new Origin(request.getSignaturesList(), request.getIsFromOtherCluster()))
-                .onlyIf(exists(path).and(extendedIs(request.getExpectedExtendedMap())).and(conditions.of(request.getCondition())))
-                .withoutParents());
+        Written written = namespace.edit(
+                path,
+                current -> request.getEntry(),
+                WriteOptions.DEFAULT
+                        .from(new Origin(request.getSignaturesList(), request.getIsFromOtherCluster()))
+                        .onlyIf(exists(path)
+                                .and(extendedIs(request.getExpectedExtendedMap()))
+                                .and(conditions.of(request.getCondition())))
+                        .withoutParents());
         manifestWriter.written(path, written.entry());
-        UpdateEntryResponse.Builder response = UpdateEntryResponse.newBuilder().setLogTsNs(fence).setLogSignature(log.signature());
+        UpdateEntryResponse.Builder response =
+                UpdateEntryResponse.newBuilder().setLogTsNs(fence).setLogSignature(log.signature());
         written.event().ifPresent(response::setMetadataEvent);
         return response.build();
     }
@@ -134,15 +152,21 @@ final class EntryCalls {
      * Updates a file's access time if {@link AccessTime} considers it worth a write. A missing or write-once file is
      * not an error.
      */
-    TouchAccessTimeResponse touch(TouchAccessTimeRequest request) throws StatusException, NamespaceException, IOException {
+    TouchAccessTimeResponse touch(TouchAccessTimeRequest request)
+            throws StatusException, NamespaceException, IOException {
         require(!request.getName().isEmpty(), "name");
         EntryPath path = path(request.getDirectory(), request.getName());
         AccessTime read = AccessTime.of(request.getClientAtimeNs(), clock.instant());
         try {
-            Written written = namespace.edit(path, current -> read.applyTo(current.orElseThrow()),
+            Written written = namespace.edit(
+                    path,
+                    current -> read.applyTo(current.orElseThrow()),
                     WriteOptions.DEFAULT.onlyIf(exists(path)).withoutParents());
             if (written.event().isEmpty()) return TouchAccessTimeResponse.getDefaultInstance();
-            return TouchAccessTimeResponse.newBuilder().setUpdated(true).setPersistedAtimeNs(read.nanos()).build();
+            return TouchAccessTimeResponse.newBuilder()
+                    .setUpdated(true)
+                    .setPersistedAtimeNs(read.nanos())
+                    .build();
         } catch (NamespaceException rejected) {
             if (rejected.reason() != Reason.NOT_FOUND && rejected.reason() != Reason.WRITE_ONCE) throw rejected;
             return TouchAccessTimeResponse.getDefaultInstance();
@@ -155,7 +179,8 @@ final class EntryCalls {
             for (Map.Entry<String, ByteString> each : expected.entrySet()) {
                 ByteString now = current.orElseThrow().getExtendedOrDefault(each.getKey(), ByteString.EMPTY);
                 if (!now.equals(each.getValue())) {
-                    throw new NamespaceException(Reason.PRECONDITION_FAILED, "extended attribute " + each.getKey() + " has changed");
+                    throw new NamespaceException(
+                            Reason.PRECONDITION_FAILED, "extended attribute " + each.getKey() + " has changed");
                 }
             }
         };
@@ -164,7 +189,11 @@ final class EntryCalls {
     AppendToEntryResponse append(AppendToEntryRequest request) throws StatusException, NamespaceException, IOException {
         require(!request.getEntryName().isEmpty(), "entry_name");
         EntryPath path = path(request.getDirectory(), request.getEntryName());
-        manifestWriter.written(path, namespace.append(path, request.getChunksList(), WriteOptions.DEFAULT).entry());
+        manifestWriter.written(
+                path,
+                namespace
+                        .append(path, request.getChunksList(), WriteOptions.DEFAULT)
+                        .entry());
         return AppendToEntryResponse.getDefaultInstance();
     }
 
@@ -178,10 +207,13 @@ final class EntryCalls {
         boolean[] isNewer = new boolean[1];
         DeleteOptions options = new DeleteOptions(
                 current -> {
-                    isNewer[0] = bound > 0 && current.isPresent() && current.get().getAttributes().getMtime() > bound;
+                    isNewer[0] = bound > 0
+                            && current.isPresent()
+                            && current.get().getAttributes().getMtime() > bound;
                     if (isNewer[0]) throw new NamespaceException(Reason.PRECONDITION_FAILED, path);
                 },
-                request.getIsRecursive(), request.getIsDeleteData(),
+                request.getIsRecursive(),
+                request.getIsDeleteData(),
                 new Origin(request.getSignaturesList(), request.getIsFromOtherCluster()));
         DeleteEntryResponse.Builder response = DeleteEntryResponse.newBuilder();
         try {
@@ -192,11 +224,13 @@ final class EntryCalls {
         return response.build();
     }
 
-    AtomicRenameEntryResponse rename(AtomicRenameEntryRequest request) throws StatusException, NamespaceException, IOException {
+    AtomicRenameEntryResponse rename(AtomicRenameEntryRequest request)
+            throws StatusException, NamespaceException, IOException {
         require(!request.getOldName().isEmpty(), "old_name");
         require(!request.getNewName().isEmpty(), "new_name");
         namespace.rename(
-                path(request.getOldDirectory(), request.getOldName()), path(request.getNewDirectory(), request.getNewName()),
+                path(request.getOldDirectory(), request.getOldName()),
+                path(request.getNewDirectory(), request.getNewName()),
                 new Origin(request.getSignaturesList(), false));
         return AtomicRenameEntryResponse.getDefaultInstance();
     }

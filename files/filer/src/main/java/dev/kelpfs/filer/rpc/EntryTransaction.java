@@ -43,7 +43,8 @@ final class EntryTransaction {
 
     private record Written(EntryPath path, Entry entry) {}
 
-    private EntryTransaction(Namespace namespace, ManifestWriter manifestWriter, StreamObserver<TransactionResponse> responses) {
+    private EntryTransaction(
+            Namespace namespace, ManifestWriter manifestWriter, StreamObserver<TransactionResponse> responses) {
         this.namespace = namespace;
         this.manifestWriter = manifestWriter;
         this.out = new ResponseStream<>(responses);
@@ -51,7 +52,10 @@ final class EntryTransaction {
     }
 
     static StreamObserver<TransactionRequest> open(
-            Namespace namespace, ManifestWriter manifestWriter, StreamObserver<TransactionResponse> responses, Executor threads) {
+            Namespace namespace,
+            ManifestWriter manifestWriter,
+            StreamObserver<TransactionResponse> responses,
+            Executor threads) {
         EntryTransaction transaction = new EntryTransaction(namespace, manifestWriter, responses);
         threads.execute(() -> CallCompletion.stream(transaction.out, unused -> transaction.run()));
         return transaction.requests;
@@ -61,14 +65,18 @@ final class EntryTransaction {
         TransactionRequest first = next();
         CallCompletion.require(first.hasBegin(), "initial paths (begin)");
         origin = new Origin(first.getBegin().getSignaturesList(), false);
-        List<EntryPath> paths = first.getBegin().getPathsList().stream().map(EntryPath::parse).toList();
+        List<EntryPath> paths =
+                first.getBegin().getPathsList().stream().map(EntryPath::parse).toList();
         EntryOutcome outcome = EntryOutcome.getDefaultInstance();
         try {
             if (first.getBegin().getEndsGovernance()) namespace.changeObjects(paths, this::step);
             else namespace.change(paths, this::step);
             written.forEach(each -> manifestWriter.written(each.path, each.entry));
         } catch (NamespaceException rejected) {
-            outcome = EntryOutcome.newBuilder().setRefusal(kind(rejected)).setReason(String.valueOf(rejected.getMessage())).build();
+            outcome = EntryOutcome.newBuilder()
+                    .setRefusal(kind(rejected))
+                    .setReason(String.valueOf(rejected.getMessage()))
+                    .build();
         }
         out.send(TransactionResponse.newBuilder().setOutcome(outcome).build());
     }
@@ -76,8 +84,9 @@ final class EntryTransaction {
     /** Runs one attempt. It is rerun with more locks if an entry needs a lock that is not held. */
     private boolean step(Changes changes) throws NamespaceException, IOException {
         written.clear();
-        if (++attempt > 1) out.send(TransactionResponse.newBuilder().setRestarted(true).build());
-        for (;;) {
+        if (++attempt > 1)
+            out.send(TransactionResponse.newBuilder().setRestarted(true).build());
+        for (; ; ) {
             TransactionRequest request = next();
             if (request.getAttempt() < attempt) continue;
             if (request.getRequestCase() == RequestCase.COMMIT) return true;
@@ -89,7 +98,9 @@ final class EntryTransaction {
         switch (request.getRequestCase()) {
             case FIND -> {
                 PlacedEntry.Builder found = PlacedEntry.newBuilder().setPath(request.getFind());
-                changes.find(EntryPath.parse(request.getFind())).map(ChunkIds::withText).ifPresent(found::setEntry);
+                changes.find(EntryPath.parse(request.getFind()))
+                        .map(ChunkIds::withText)
+                        .ifPresent(found::setEntry);
                 out.send(TransactionResponse.newBuilder().setFound(found).build());
             }
             case LOOK_INTO -> {
@@ -99,16 +110,19 @@ final class EntryTransaction {
             }
             case PUT -> {
                 EntryPath path = EntryPath.parse(request.getPut().getPath());
-                WriteOptions options = request.getPut().getIsUnfinished() ? WriteOptions.DEFAULT : WriteOptions.DEFAULT.complete();
-                written.add(new Written(path, changes.create(path, request.getPut().getEntry(), options.from(origin))));
+                WriteOptions options =
+                        request.getPut().getIsUnfinished() ? WriteOptions.DEFAULT : WriteOptions.DEFAULT.complete();
+                written.add(
+                        new Written(path, changes.create(path, request.getPut().getEntry(), options.from(origin))));
             }
             case REMOVE -> {
                 DeleteOptions options = DeleteOptions.DEFAULT.recursively().from(origin);
-                changes.delete(EntryPath.parse(request.getRemove().getPath()),
+                changes.delete(
+                        EntryPath.parse(request.getRemove().getPath()),
                         request.getRemove().getKeepsData() ? options.keepingData() : options);
             }
-            case BEGIN, COMMIT, REQUEST_NOT_SET -> throw new NamespaceException(
-                    NamespaceException.Reason.INVALID, "unknown or unexpected request");
+            case BEGIN, COMMIT, REQUEST_NOT_SET ->
+                throw new NamespaceException(NamespaceException.Reason.INVALID, "unknown or unexpected request");
         }
     }
 
@@ -120,7 +134,8 @@ final class EntryTransaction {
     private TransactionRequest next() throws IOException {
         try {
             return requests.next(IDLE_TIMEOUT)
-                    .orElseThrow(() -> new InterruptedIOException("client disconnected without committing; nothing was changed"));
+                    .orElseThrow(() ->
+                            new InterruptedIOException("client disconnected without committing; nothing was changed"));
         } catch (TimeoutException timeout) {
             throw new InterruptedIOException(timeout.getMessage() + "; nothing was changed");
         }

@@ -107,10 +107,22 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
      * @param isStopping returns true when event streams must end
      */
     public record Parts(
-            EntryStore store, ChangeLog log, Namespace namespace, ManifestWriter manifestWriter, NamedLocks locks, KelpClient client,
-            Supplier<PathRules> rules, RemoteFiles remote,
-            DefaultPlacement placement, long listLimit, GetFilerConfigurationResponse configuration, Supplier<String> self,
-            InstantSource clock, Ticker ticker, Executor threads, BooleanSupplier isStopping) {}
+            EntryStore store,
+            ChangeLog log,
+            Namespace namespace,
+            ManifestWriter manifestWriter,
+            NamedLocks locks,
+            KelpClient client,
+            Supplier<PathRules> rules,
+            RemoteFiles remote,
+            DefaultPlacement placement,
+            long listLimit,
+            GetFilerConfigurationResponse configuration,
+            Supplier<String> self,
+            InstantSource clock,
+            Ticker ticker,
+            Executor threads,
+            BooleanSupplier isStopping) {}
 
     private final EntryCalls entries;
     private final ListingCalls listings;
@@ -137,7 +149,9 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         this.locks = new LockCalls(parts.locks, new FileLocks(parts.ticker));
         this.mounts = new MountRegistry(parts.ticker);
         this.client = parts.client;
-        this.configuration = parts.configuration.toBuilder().setSignature(parts.log.signature()).build();
+        this.configuration = parts.configuration.toBuilder()
+                .setSignature(parts.log.signature())
+                .build();
         this.clock = parts.clock;
         this.threads = parts.threads;
         this.namespace = parts.namespace;
@@ -145,7 +159,8 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     }
 
     public static BindableService of(Parts parts) {
-        return () -> ServerInterceptors.intercept(new FilerService(parts), CallDetails.interceptor(), new ResponseTrailers());
+        return () -> ServerInterceptors.intercept(
+                new FilerService(parts), CallDetails.interceptor(), new ResponseTrailers());
     }
 
     /**
@@ -157,7 +172,8 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     }
 
     @Override
-    public void lookupDirectoryEntry(LookupDirectoryEntryRequest request, StreamObserver<LookupDirectoryEntryResponse> out) {
+    public void lookupDirectoryEntry(
+            LookupDirectoryEntryRequest request, StreamObserver<LookupDirectoryEntryResponse> out) {
         CallCompletion.respond(out, () -> entries.lookup(request));
     }
 
@@ -213,12 +229,14 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     }
 
     @Override
-    public void objectTransactionBatch(ObjectTransactionBatchRequest request, StreamObserver<ObjectTransactionBatchResponse> out) {
+    public void objectTransactionBatch(
+            ObjectTransactionBatchRequest request, StreamObserver<ObjectTransactionBatchResponse> out) {
         CallCompletion.respond(out, () -> transactions.runAll(request));
     }
 
     @Override
-    public void traverseBfsMetadata(TraverseBfsMetadataRequest request, StreamObserver<TraverseBfsMetadataResponse> out) {
+    public void traverseBfsMetadata(
+            TraverseBfsMetadataRequest request, StreamObserver<TraverseBfsMetadataResponse> out) {
         stream(out, stream -> listings.traverse(request, stream));
     }
 
@@ -248,7 +266,8 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     }
 
     @Override
-    public void getFilerConfiguration(GetFilerConfigurationRequest request, StreamObserver<GetFilerConfigurationResponse> out) {
+    public void getFilerConfiguration(
+            GetFilerConfigurationRequest request, StreamObserver<GetFilerConfigurationResponse> out) {
         CallCompletion.respond(out, () -> configuration);
     }
 
@@ -259,13 +278,15 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     }
 
     @Override
-    public void subscribeLocalMetadata(SubscribeMetadataRequest request, StreamObserver<SubscribeMetadataResponse> out) {
+    public void subscribeLocalMetadata(
+            SubscribeMetadataRequest request, StreamObserver<SubscribeMetadataResponse> out) {
         CallDetails call = CallDetails.current();
         stream(out, stream -> subscriptions.subscribe(request, true, call, stream));
     }
 
     @Override
-    public void listMetadataSubscribers(ListMetadataSubscribersRequest request, StreamObserver<ListMetadataSubscribersResponse> out) {
+    public void listMetadataSubscribers(
+            ListMetadataSubscribersRequest request, StreamObserver<ListMetadataSubscribersResponse> out) {
         CallCompletion.respond(out, () -> subscriptions.subscribers(request));
     }
 
@@ -325,11 +346,14 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     /** Responds once the file's content has been fetched into the cluster. */
     @Override
     public void cacheRemoteObjectToLocalCluster(
-            CacheRemoteObjectToLocalClusterRequest request, StreamObserver<CacheRemoteObjectToLocalClusterResponse> out) {
+            CacheRemoteObjectToLocalClusterRequest request,
+            StreamObserver<CacheRemoteObjectToLocalClusterResponse> out) {
         CallCompletion.respond(out, () -> {
             EntryPath path = EntryCalls.path(request.getDirectory(), request.getName());
             Entry entry = namespace.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
-            return CacheRemoteObjectToLocalClusterResponse.newBuilder().setEntry(ChunkIds.withText(remote.ensureLocal(path, entry))).build();
+            return CacheRemoteObjectToLocalClusterResponse.newBuilder()
+                    .setEntry(ChunkIds.withText(remote.ensureLocal(path, entry)))
+                    .build();
         });
     }
 
@@ -343,8 +367,11 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         PingResponse.Builder response = PingResponse.newBuilder().setStartTimeNs(nanos());
         if (!request.getTarget().isEmpty()) {
             var forwarded = dev.kelpfs.wire.master.PingRequest.newBuilder()
-                    .setTarget(request.getTarget()).setTargetType(request.getTargetType()).build();
-            response.setRemoteTimeNs(client.callLeader("ping", master -> master.ping(forwarded)).getRemoteTimeNs());
+                    .setTarget(request.getTarget())
+                    .setTargetType(request.getTargetType())
+                    .build();
+            response.setRemoteTimeNs(
+                    client.callLeader("ping", master -> master.ping(forwarded)).getRemoteTimeNs());
         }
         return response.setStopTimeNs(nanos()).build();
     }

@@ -43,19 +43,25 @@ final class KeyValueCalls {
     KvPutResponse put(KvPutRequest request) throws StatusException {
         CallCompletion.require(!request.getKey().isEmpty(), "key");
         if (request.getKey().startsWith(RESERVED_PREFIX)) {
-            throw Status.INVALID_ARGUMENT.withDescription("keys starting with \"kelp.\" are reserved for the filer").asException();
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("keys starting with \"kelp.\" are reserved for the filer")
+                    .asException();
         }
         StoreTransaction change = log.begin();
         change.putValue(request.getKey(), request.getValue());
         try {
             if (isLink(request.getKey())) {
-                throw Status.INVALID_ARGUMENT.withDescription(
-                        "this key is a file's hard_link_id and can only be modified through its paths;" + " nothing was changed").asException();
+                throw Status.INVALID_ARGUMENT
+                        .withDescription("this key is a file's hard_link_id and can only be modified through its paths;"
+                                + " nothing was changed")
+                        .asException();
             }
             log.commit(change);
             return KvPutResponse.getDefaultInstance();
         } catch (IOException failed) {
-            return KvPutResponse.newBuilder().setError(CallCompletion.inBand(failed)).build();
+            return KvPutResponse.newBuilder()
+                    .setError(CallCompletion.inBand(failed))
+                    .build();
         }
     }
 
@@ -63,7 +69,8 @@ final class KeyValueCalls {
     private boolean isLink(ByteString key) throws IOException {
         Optional<ByteString> value = store.value(key);
         try {
-            return value.isPresent() && Entry.parseFrom(value.get()).getHardLinkId().equals(key);
+            return value.isPresent()
+                    && Entry.parseFrom(value.get()).getHardLinkId().equals(key);
         } catch (InvalidProtocolBufferException notAnEntry) {
             return false;
         }

@@ -46,16 +46,21 @@ final class ListingCalls {
         this.defaultLimit = defaultLimit;
     }
 
-    void list(ListEntriesRequest request, CallDetails call, ResponseStream<ListEntriesResponse> out) throws StatusException, IOException {
+    void list(ListEntriesRequest request, CallDetails call, ResponseStream<ListEntriesResponse> out)
+            throws StatusException, IOException {
         EntryPath directory = EntryCalls.path(request.getDirectory(), "");
-        NameRange range = new NameRange(request.getStartFromFileName(), request.getInclusiveStartFrom(), request.getPrefix());
+        NameRange range =
+                new NameRange(request.getStartFromFileName(), request.getInclusiveStartFrom(), request.getPrefix());
         long limit = request.getLimit() == 0 ? defaultLimit : Integer.toUnsignedLong(request.getLimit());
         long snapshot = request.getSnapshotTsNs() == 0 ? log.latestNanos() : request.getSnapshotTsNs();
         call.snapshot(snapshot);
         long[] sent = new long[1];
         namespace.list(directory, range.expecting(limit), entry -> {
             ListEntriesResponse.Builder response = ListEntriesResponse.newBuilder()
-                    .setEntry(request.getOmitChunks() ? entry.toBuilder().clearChunks().build() : ChunkIds.withText(entry));
+                    .setEntry(
+                            request.getOmitChunks()
+                                    ? entry.toBuilder().clearChunks().build()
+                                    : ChunkIds.withText(entry));
             if (sent[0]++ == 0) response.setSnapshotTsNs(snapshot);
             out.send(response.build());
             return sent[0] < limit;
@@ -69,7 +74,8 @@ final class ListingCalls {
     void traverse(TraverseBfsMetadataRequest request, ResponseStream<TraverseBfsMetadataResponse> out)
             throws StatusException, NamespaceException, IOException {
         EntryPath top = EntryCalls.path(request.getDirectory(), "");
-        List<EntryPath> excluded = request.getExcludedPrefixesList().stream().map(EntryPath::parse).toList();
+        List<EntryPath> excluded =
+                request.getExcludedPrefixesList().stream().map(EntryPath::parse).toList();
         Entry entry = namespace.find(top).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, top));
         if (isBelowAny(top, excluded)) return;
         out.send(traversed(top, entry));
@@ -96,7 +102,9 @@ final class ListingCalls {
 
     private static TraverseBfsMetadataResponse traversed(EntryPath path, Entry entry) {
         return TraverseBfsMetadataResponse.newBuilder()
-                .setDirectory(path.parent().toString()).setEntry(ChunkIds.withText(entry)).build();
+                .setDirectory(path.parent().toString())
+                .setEntry(ChunkIds.withText(entry))
+                .build();
     }
 
     /**
@@ -109,7 +117,8 @@ final class ListingCalls {
         CallCompletion.require(!request.getNewName().isEmpty(), "new_name");
         EntryPath from = EntryCalls.path(request.getOldDirectory(), request.getOldName());
         EntryPath to = EntryCalls.path(request.getNewDirectory(), request.getNewName());
-        Optional<SubscribeMetadataResponse> event = namespace.rename(from, to, new Origin(request.getSignaturesList(), false));
+        Optional<SubscribeMetadataResponse> event =
+                namespace.rename(from, to, new Origin(request.getSignaturesList(), false));
         if (event.isEmpty()) return;
         Moved moved = new Moved(from, to, event.get().getTsNs(), out);
         Entry entry = event.get().getEventNotification().getNewEntry();
@@ -125,15 +134,16 @@ final class ListingCalls {
         void send(StreamRenameEntryResponse moved) throws IOException;
     }
 
-    private record Moved(EntryPath from, EntryPath to, long timeNanos, MovedEntries out)
-            implements TreeVisitor {
+    private record Moved(EntryPath from, EntryPath to, long timeNanos, MovedEntries out) implements TreeVisitor {
         @Override
         public boolean enter(EntryPath path, Entry entry) throws IOException {
             EntryPath old = path.moved(to, from);
-            send(old, EventNotification.newBuilder()
-                    .setOldEntry(Entry.newBuilder().setName(old.name()))
-                    .setNewEntry(ChunkIds.withText(entry))
-                    .setNewParentPath(path.parent().toString()));
+            send(
+                    old,
+                    EventNotification.newBuilder()
+                            .setOldEntry(Entry.newBuilder().setName(old.name()))
+                            .setNewEntry(ChunkIds.withText(entry))
+                            .setNewParentPath(path.parent().toString()));
             if (!EntryMode.isDirectory(entry)) leave(path, entry);
             return true;
         }
@@ -141,12 +151,18 @@ final class ListingCalls {
         @Override
         public void leave(EntryPath path, Entry entry) throws IOException {
             EntryPath old = path.moved(to, from);
-            send(old, EventNotification.newBuilder().setOldEntry(Entry.newBuilder().setName(old.name())));
+            send(
+                    old,
+                    EventNotification.newBuilder()
+                            .setOldEntry(Entry.newBuilder().setName(old.name())));
         }
 
         private void send(EntryPath old, EventNotification.Builder event) throws IOException {
             out.send(StreamRenameEntryResponse.newBuilder()
-                    .setDirectory(old.parent().toString()).setEventNotification(event).setTsNs(timeNanos).build());
+                    .setDirectory(old.parent().toString())
+                    .setEventNotification(event)
+                    .setTsNs(timeNanos)
+                    .build());
         }
     }
 }

@@ -43,11 +43,20 @@ final class LockCalls {
         require(!request.getName().isEmpty(), "name");
         try {
             Lock grant = named.lock(
-                    request.getName(), Duration.ofSeconds(request.getSecondsToLock()), request.getOwner(), request.getRenewToken());
+                    request.getName(),
+                    Duration.ofSeconds(request.getSecondsToLock()),
+                    request.getOwner(),
+                    request.getRenewToken());
             return LockResponse.newBuilder()
-                    .setRenewToken(grant.getRenewToken()).setLockOwner(grant.getOwner()).setGeneration(grant.getGeneration()).build();
+                    .setRenewToken(grant.getRenewToken())
+                    .setLockOwner(grant.getOwner())
+                    .setGeneration(grant.getGeneration())
+                    .build();
         } catch (LockRejectedException rejected) {
-            return LockResponse.newBuilder().setError(rejected.getMessage()).setLockOwner(rejected.owner()).build();
+            return LockResponse.newBuilder()
+                    .setError(rejected.getMessage())
+                    .setLockOwner(rejected.owner())
+                    .build();
         }
     }
 
@@ -70,8 +79,14 @@ final class LockCalls {
 
     /** Stores a replica of a lock, so that it remains held if the granting filer is lost. */
     ReplicateLockResponse replicate(ReplicateLockRequest request) throws StatusException, IOException {
-        Lock lock = Lock.newBuilder().setName(request.getName()).setRenewToken(request.getRenewToken()).setOwner(request.getOwner())
-                .setExpiredAtNs(request.getExpiredAtNs()).setGeneration(request.getGeneration()).setSeq(request.getSeq()).build();
+        Lock lock = Lock.newBuilder()
+                .setName(request.getName())
+                .setRenewToken(request.getRenewToken())
+                .setOwner(request.getOwner())
+                .setExpiredAtNs(request.getExpiredAtNs())
+                .setGeneration(request.getGeneration())
+                .setSeq(request.getSeq())
+                .build();
         if (request.getIsUnlock()) {
             require(!lock.getName().isEmpty(), "name");
             named.released(lock);
@@ -86,13 +101,18 @@ final class LockCalls {
         require(!lock.getName().isEmpty(), "lock name");
         require(!lock.getRenewToken().isEmpty(), "renew_token of lock " + lock.getName());
         if (lock.getGeneration() < 0 || lock.getGeneration() > MAX_GENERATION) {
-            throw Status.INVALID_ARGUMENT.withDescription("lock " + lock.getName() + " has generation " + lock.getGeneration() + "; expected 0 to " + MAX_GENERATION).asException();
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("lock " + lock.getName() + " has generation " + lock.getGeneration()
+                            + "; expected 0 to " + MAX_GENERATION)
+                    .asException();
         }
     }
 
     FindLockOwnerResponse owner(FindLockOwnerRequest request) throws StatusException, IOException {
         String owner = named.owner(request.getName())
-                .orElseThrow(() -> Status.NOT_FOUND.withDescription("lock " + request.getName() + " is not held").asException());
+                .orElseThrow(() -> Status.NOT_FOUND
+                        .withDescription("lock " + request.getName() + " is not held")
+                        .asException());
         return FindLockOwnerResponse.newBuilder().setOwner(owner).build();
     }
 
@@ -104,8 +124,9 @@ final class LockCalls {
             case TRY_LOCK -> {
                 switch (files.lock(file, lock)) {
                     case FileLocks.Result.Granted _ -> response.setGranted(true);
-                    case FileLocks.Result.Conflict(PosixLockRange with) -> response.setHasConflict(true).setConflict(with);
-                    case FileLocks.Result.RetryLater _ -> { }
+                    case FileLocks.Result.Conflict(PosixLockRange with) ->
+                        response.setHasConflict(true).setConflict(with);
+                    case FileLocks.Result.RetryLater _ -> {}
                 }
             }
             case UNLOCK -> files.unlock(file, lock);
@@ -113,13 +134,18 @@ final class LockCalls {
                 Optional<PosixLockRange> conflict = files.conflict(file, lock);
                 conflict.ifPresent(with -> response.setHasConflict(true).setConflict(with));
             }
-            case RELEASE_POSIX_OWNER -> files.release(file, lock.toBuilder().setIsFlock(false).build());
-            case RELEASE_FLOCK_OWNER -> files.release(file, lock.toBuilder().setIsFlock(true).build());
+            case RELEASE_POSIX_OWNER ->
+                files.release(file, lock.toBuilder().setIsFlock(false).build());
+            case RELEASE_FLOCK_OWNER ->
+                files.release(file, lock.toBuilder().setIsFlock(true).build());
             case KEEP_ALIVE -> {
                 if (request.getLocksCount() == 0) files.keepAlive(lock.getSid());
                 else files.restore(file, request.getLocks(0).getSid(), request.getLocksList());
             }
-            case UNRECOGNIZED -> throw Status.INVALID_ARGUMENT.withDescription("unknown lock operation").asException();
+            case UNRECOGNIZED ->
+                throw Status.INVALID_ARGUMENT
+                        .withDescription("unknown lock operation")
+                        .asException();
         }
         return response.build();
     }

@@ -37,15 +37,21 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
 
     EntryOutcome modify(EntryModification request) throws StatusException, IOException {
         EntryPath path = EntryPath.parse(request.getPath());
-        int bytes = request.getPiecesList().stream().mapToInt(piece -> piece.getContent().size()).sum();
+        int bytes = request.getPiecesList().stream()
+                .mapToInt(piece -> piece.getContent().size())
+                .sum();
         require(bytes <= MAX_PIECE_BYTES, "content pieces (at most " + MAX_PIECE_BYTES + " bytes in total)");
         List<FileChunk> stored = new ArrayList<>();
         try {
             Entry changed = modify(path, request, stored);
-            return EntryOutcome.newBuilder().setEntry(ChunkIds.withText(changed)).build();
+            return EntryOutcome.newBuilder()
+                    .setEntry(ChunkIds.withText(changed))
+                    .build();
         } catch (NamespaceException rejected) {
             return EntryOutcome.newBuilder()
-                    .setRefusal(EntryTransaction.kind(rejected)).setReason(String.valueOf(rejected.getMessage())).build();
+                    .setRefusal(EntryTransaction.kind(rejected))
+                    .setReason(String.valueOf(rejected.getMessage()))
+                    .build();
         } finally {
             // Non-empty only if the request failed before the commit was attempted.
             files.discard(stored);
@@ -57,21 +63,26 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
      *
      * @param stored receives the chunks stored for the request
      */
-    private Entry modify(EntryPath path, EntryModification request, List<FileChunk> stored) throws NamespaceException, IOException {
+    private Entry modify(EntryPath path, EntryModification request, List<FileChunk> stored)
+            throws NamespaceException, IOException {
         boolean changesData = ModifiedEntry.changesData(request);
         Entry seen = namespace.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
         List<FileChunk> before = new ArrayList<>();
         if (changesData) {
             namespace.requireNoVersions(path);
             if (EntryContent.isRemoteOnly(seen)) {
-                throw new NamespaceException(Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
+                throw new NamespaceException(
+                        Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
             }
             // Checked before anything is stored, and again when the chunks are added.
             ModifiedEntry.of(seen.toBuilder().clearContent().build(), request, List.of());
             Ttl ttl = Ttl.covering(Math.max(0, seen.getAttributes().getTtlSec()));
             boolean dropsAll = request.hasCutTo() && request.getCutTo() == 0;
             if (!seen.getContent().isEmpty() && !dropsAll) {
-                before.add(store(path, ttl, ContentPiece.newBuilder().setContent(seen.getContent()).build()));
+                before.add(store(
+                        path,
+                        ttl,
+                        ContentPiece.newBuilder().setContent(seen.getContent()).build()));
                 stored.addAll(before);
             }
             for (ContentPiece piece : request.getPiecesList()) {
@@ -80,17 +91,31 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
         }
         List<FileChunk> added = new ArrayList<>(request.getChunksList());
         added.addAll(stored.subList(before.size(), stored.size()));
-        WriteOptions options = WriteOptions.DEFAULT.withoutParents().from(new Origin(request.getSignaturesList(), false));
-        Written written = commit(stored, _ -> namespace.edit(path, current -> {
-            Entry file = current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
-            if (!changesData) return ModifiedEntry.of(file, request, added);
-            if (!file.getContent().equals(seen.getContent())) {
-                throw new NamespaceException(Reason.BUSY, path + " was replaced concurrently; try again");
-            }
-            return ModifiedEntry.of(file.toBuilder().clearContent().addAllChunks(before).build(), request, added);
-        }, request.getDurable() ? options.durably() : options));
+        WriteOptions options =
+                WriteOptions.DEFAULT.withoutParents().from(new Origin(request.getSignaturesList(), false));
+        Written written = commit(
+                stored,
+                _ -> namespace.edit(
+                        path,
+                        current -> {
+                            Entry file = current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
+                            if (!changesData) return ModifiedEntry.of(file, request, added);
+                            if (!file.getContent().equals(seen.getContent())) {
+                                throw new NamespaceException(
+                                        Reason.BUSY, path + " was replaced concurrently; try again");
+                            }
+                            return ModifiedEntry.of(
+                                    file.toBuilder()
+                                            .clearContent()
+                                            .addAllChunks(before)
+                                            .build(),
+                                    request,
+                                    added);
+                        },
+                        request.getDurable() ? options.durably() : options));
         manifestWriter.written(path, written.entry());
-        if (request.getDurable() && written.event().isEmpty()) return namespace.change(List.of(path), changes -> syncUnchanged(changes, path));
+        if (request.getDurable() && written.event().isEmpty())
+            return namespace.change(List.of(path), changes -> syncUnchanged(changes, path));
         return written.entry();
     }
 
@@ -100,7 +125,8 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
      */
     private Written commit(List<FileChunk> stored, ContentCommit.Step<WrittenContent, Written, NamespaceException> step)
             throws NamespaceException, IOException {
-        WrittenContent content = new WrittenContent(stored, stored.stream().mapToLong(FileChunk::getSize).sum(), ByteString.EMPTY);
+        WrittenContent content = new WrittenContent(
+                stored, stored.stream().mapToLong(FileChunk::getSize).sum(), ByteString.EMPTY);
         stored.clear();
         return ContentCommit.run(content, unused -> files.discard(unused.chunks()), prepared -> prepared, step);
     }

@@ -21,7 +21,10 @@ final class ModifiedEntry {
 
     /** Returns whether the request changes the file's data rather than only its attributes. */
     static boolean changesData(EntryModification request) {
-        return request.hasCutTo() || request.getChunksCount() > 0 || request.getPiecesCount() > 0 || request.getLeastSize() > 0;
+        return request.hasCutTo()
+                || request.getChunksCount() > 0
+                || request.getPiecesCount() > 0
+                || request.getLeastSize() > 0;
     }
 
     /**
@@ -38,7 +41,8 @@ final class ModifiedEntry {
         }
         Entry.Builder entry = current.toBuilder();
         if (changesData(request) || !added.isEmpty()) {
-            if (EntryMode.isDirectory(current)) throw new NamespaceException(Reason.IS_DIRECTORY, request.getPath() + " is a directory");
+            if (EntryMode.isDirectory(current))
+                throw new NamespaceException(Reason.IS_DIRECTORY, request.getPath() + " is a directory");
             writeData(entry, request, added);
         }
         FuseAttributes.Builder attributes = entry.getAttributesBuilder();
@@ -58,7 +62,8 @@ final class ModifiedEntry {
         return entry.putAllExtended(request.getExtendedMap()).build();
     }
 
-    private static void writeData(Entry.Builder entry, EntryModification request, List<FileChunk> added) throws NamespaceException {
+    private static void writeData(Entry.Builder entry, EntryModification request, List<FileChunk> added)
+            throws NamespaceException {
         long size = EntryContent.size(entry.build());
         List<FileChunk> chunks = new ArrayList<>(entry.getChunksList());
         if (request.hasCutTo() && request.getCutTo() < size) {
@@ -67,14 +72,24 @@ final class ModifiedEntry {
         }
         long shift = request.hasAppendedAt() ? size - request.getAppendedAt() : 0;
         // Client clocks differ, so arrival order determines which chunk is visible.
-        long latest = chunks.stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
+        long latest =
+                chunks.stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
         for (FileChunk chunk : added) {
             latest = Math.max(latest + 1, chunk.getModifiedTsNs());
-            chunks.add(chunk.toBuilder().setOffset(chunk.getOffset() + shift).setModifiedTsNs(latest).build());
+            chunks.add(chunk.toBuilder()
+                    .setOffset(chunk.getOffset() + shift)
+                    .setModifiedTsNs(latest)
+                    .build());
         }
-        size = Math.max(size, Math.max(EntryContent.extent(chunks), request.getLeastSize() == 0 ? 0 : request.getLeastSize() + shift));
-        ContentAttributes.remove(entry).clearChunks().addAllChunks(chunks)
-                .setAttributes(entry.getAttributes().toBuilder().setFileSize(size).clearMd5());
+        size = Math.max(
+                size,
+                Math.max(
+                        EntryContent.extent(chunks), request.getLeastSize() == 0 ? 0 : request.getLeastSize() + shift));
+        ContentAttributes.remove(entry)
+                .clearChunks()
+                .addAllChunks(chunks)
+                .setAttributes(
+                        entry.getAttributes().toBuilder().setFileSize(size).clearMd5());
     }
 
     private static List<FileChunk> truncate(List<FileChunk> chunks, long size, String path) throws NamespaceException {
@@ -83,9 +98,17 @@ final class ModifiedEntry {
             if (chunk.getOffset() >= size) continue;
             boolean isTruncated = chunk.getOffset() + chunk.getSize() > size;
             if (isTruncated && chunk.getIsChunkManifest()) {
-                throw new NamespaceException(Reason.INVALID, path + " has more than 10,000 chunks; it can be truncated to 0 or " + chunk.getOffset() + " bytes, but not to " + size);
+                throw new NamespaceException(
+                        Reason.INVALID,
+                        path + " has more than 10,000 chunks; it can be truncated to 0 or " + chunk.getOffset()
+                                + " bytes, but not to " + size);
             }
-            kept.add(isTruncated ? chunk.toBuilder().setSize(size - chunk.getOffset()).build() : chunk);
+            kept.add(
+                    isTruncated
+                            ? chunk.toBuilder()
+                                    .setSize(size - chunk.getOffset())
+                                    .build()
+                            : chunk);
         }
         return kept;
     }

@@ -29,18 +29,26 @@ final class MountRegistry {
 
     synchronized void register(MountRegisterRequest request, long nowNanos) {
         removeExpired();
-        if (request.getPeerAddr().isEmpty() || (mounts.size() >= MAX_MOUNTS && !mounts.containsKey(request.getPeerAddr()))) return;
-        int seconds = request.getTtlSeconds() <= 0 ? DEFAULT_TTL_SECONDS : Math.min(request.getTtlSeconds(), MAX_TTL_SECONDS);
+        if (request.getPeerAddr().isEmpty()
+                || (mounts.size() >= MAX_MOUNTS && !mounts.containsKey(request.getPeerAddr()))) return;
+        int seconds =
+                request.getTtlSeconds() <= 0 ? DEFAULT_TTL_SECONDS : Math.min(request.getTtlSeconds(), MAX_TTL_SECONDS);
         MountInfo info = MountInfo.newBuilder()
-                .setPeerAddr(request.getPeerAddr()).setRack(request.getRack()).setDataCenter(request.getDataCenter())
-                .setLastSeenNs(nowNanos).build();
+                .setPeerAddr(request.getPeerAddr())
+                .setRack(request.getRack())
+                .setDataCenter(request.getDataCenter())
+                .setLastSeenNs(nowNanos)
+                .build();
         mounts.put(request.getPeerAddr(), new Mount(info, ticker.nanos(), Duration.ofSeconds(seconds)));
     }
 
     synchronized MountListResponse all() {
         removeExpired();
         MountListResponse.Builder all = MountListResponse.newBuilder();
-        mounts.values().stream().map(Mount::info).sorted(Comparator.comparing(MountInfo::getPeerAddr)).forEach(all::addMounts);
+        mounts.values().stream()
+                .map(Mount::info)
+                .sorted(Comparator.comparing(MountInfo::getPeerAddr))
+                .forEach(all::addMounts);
         return all.build();
     }
 

@@ -23,6 +23,7 @@ import java.util.concurrent.Executor;
 final class MutationStream {
     /** Linux errno values. */
     private static final int ENOENT = 2;
+
     private static final int EPERM = 1;
     private static final int EIO = 5;
     private static final int EROFS = 30;
@@ -37,7 +38,8 @@ final class MutationStream {
     private final ResponseStream<StreamMutateEntryResponse> out;
     private final QueuedRequests<StreamMutateEntryRequest> requests;
 
-    private MutationStream(EntryCalls entries, ListingCalls listings, StreamObserver<StreamMutateEntryResponse> responses) {
+    private MutationStream(
+            EntryCalls entries, ListingCalls listings, StreamObserver<StreamMutateEntryResponse> responses) {
         this.entries = entries;
         this.listings = listings;
         this.out = new ResponseStream<>(responses);
@@ -45,7 +47,10 @@ final class MutationStream {
     }
 
     static StreamObserver<StreamMutateEntryRequest> open(
-            EntryCalls entries, ListingCalls listings, StreamObserver<StreamMutateEntryResponse> responses, Executor threads) {
+            EntryCalls entries,
+            ListingCalls listings,
+            StreamObserver<StreamMutateEntryResponse> responses,
+            Executor threads) {
         MutationStream stream = new MutationStream(entries, listings, responses);
         threads.execute(() -> CallCompletion.stream(stream.out, unused -> stream.run()));
         return stream.requests;
@@ -56,14 +61,19 @@ final class MutationStream {
     }
 
     private void respond(StreamMutateEntryRequest request) throws IOException {
-        StreamMutateEntryResponse.Builder response =
-                StreamMutateEntryResponse.newBuilder().setRequestId(request.getRequestId()).setIsLast(true);
+        StreamMutateEntryResponse.Builder response = StreamMutateEntryResponse.newBuilder()
+                .setRequestId(request.getRequestId())
+                .setIsLast(true);
         try {
             change(request, response);
         } catch (NamespaceException rejected) {
             fail(request, response, String.valueOf(rejected.getMessage()), errno(rejected.reason()));
         } catch (EntryPathException invalidPath) {
-            fail(request, response, String.valueOf(invalidPath.getMessage()), invalidPath.isTooLong() ? ENAMETOOLONG : EINVAL);
+            fail(
+                    request,
+                    response,
+                    String.valueOf(invalidPath.getMessage()),
+                    invalidPath.isTooLong() ? ENAMETOOLONG : EINVAL);
         } catch (StatusException rejected) {
             Status status = rejected.getStatus();
             fail(request, response, String.valueOf(status.getDescription()), EINVAL);
@@ -81,32 +91,42 @@ final class MutationStream {
             case CREATE_REQUEST -> {
                 CreateEntryResponse created = entries.create(request.getCreateRequest(), WriteOptions.DEFAULT);
                 response.setCreateResponse(created);
-                if (!created.getError().isEmpty()) response.setError(created.getError()).setErrno(EIO);
+                if (!created.getError().isEmpty())
+                    response.setError(created.getError()).setErrno(EIO);
             }
             case UPDATE_REQUEST -> response.setUpdateResponse(entries.update(request.getUpdateRequest()));
             case DELETE_REQUEST -> {
                 DeleteEntryResponse deleted = entries.delete(request.getDeleteRequest());
                 response.setDeleteResponse(deleted);
-                if (!deleted.getError().isEmpty()) response.setError(deleted.getError()).setErrno(EIO);
+                if (!deleted.getError().isEmpty())
+                    response.setError(deleted.getError()).setErrno(EIO);
             }
             case RENAME_REQUEST -> {
-                listings.rename(request.getRenameRequest(), moved -> out.send(StreamMutateEntryResponse.newBuilder()
-                        .setRequestId(request.getRequestId()).setRenameResponse(moved).build()));
+                listings.rename(
+                        request.getRenameRequest(),
+                        moved -> out.send(StreamMutateEntryResponse.newBuilder()
+                                .setRequestId(request.getRequestId())
+                                .setRenameResponse(moved)
+                                .build()));
                 response.setRenameResponse(StreamRenameEntryResponse.getDefaultInstance());
             }
-            case REQUEST_NOT_SET -> response.setError("unknown or empty request").setErrno(EINVAL);
+            case REQUEST_NOT_SET ->
+                response.setError("unknown or empty request").setErrno(EINVAL);
         }
     }
 
     /** Sets an error. Clients expect the response type that matches their request, even for errors. */
-    private static void fail(StreamMutateEntryRequest request, StreamMutateEntryResponse.Builder response, String reason, int errno) {
+    private static void fail(
+            StreamMutateEntryRequest request, StreamMutateEntryResponse.Builder response, String reason, int errno) {
         response.setError(reason).setErrno(errno);
         switch (request.getRequestCase()) {
-            case CREATE_REQUEST -> response.setCreateResponse(CreateEntryResponse.newBuilder().setError(reason));
+            case CREATE_REQUEST ->
+                response.setCreateResponse(CreateEntryResponse.newBuilder().setError(reason));
             case UPDATE_REQUEST -> response.setUpdateResponse(UpdateEntryResponse.getDefaultInstance());
-            case DELETE_REQUEST -> response.setDeleteResponse(DeleteEntryResponse.newBuilder().setError(reason));
+            case DELETE_REQUEST ->
+                response.setDeleteResponse(DeleteEntryResponse.newBuilder().setError(reason));
             case RENAME_REQUEST -> response.setRenameResponse(StreamRenameEntryResponse.getDefaultInstance());
-            case REQUEST_NOT_SET -> { }
+            case REQUEST_NOT_SET -> {}
         }
     }
 

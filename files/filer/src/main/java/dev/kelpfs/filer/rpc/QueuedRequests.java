@@ -69,7 +69,8 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
     Optional<Q> next(Duration idleTimeout) throws TimeoutException, InterruptedIOException {
         try {
             Optional<Q> next = queue.poll(idleTimeout.toNanos(), TimeUnit.NANOSECONDS);
-            if (next == null) throw new TimeoutException("no request from the client for " + idleTimeout.toSeconds() + " s");
+            if (next == null)
+                throw new TimeoutException("no request from the client for " + idleTimeout.toSeconds() + " s");
             return taken(next);
         } catch (InterruptedException stopping) {
             throw stopped();

@@ -39,7 +39,8 @@ public final class ReplicationCalls extends FilerReplicationGrpc.FilerReplicatio
     public void follow(FollowRequest request, StreamObserver<PathStates> out) {
         ResponseStream<PathStates> stream = new ResponseStream<>(out);
         threads.execute(() -> CallCompletion.stream(
-                stream, responses -> new StateStream(source, request, responses::send)
+                stream,
+                responses -> new StateStream(source, request, responses::send)
                         .run(() -> responses.isCancelled() || replication.isClosed())));
     }
 
@@ -52,7 +53,9 @@ public final class ReplicationCalls extends FilerReplicationGrpc.FilerReplicatio
     public void digests(DigestsRequest request, StreamObserver<DirectoryDigest> out) {
         ResponseStream<DirectoryDigest> stream = new ResponseStream<>(out);
         threads.execute(() -> CallCompletion.stream(
-                stream, responses -> new Digests(source.namespace()).of(EntryPath.parse(request.getDirectory()), responses::send)));
+                stream,
+                responses ->
+                        new Digests(source.namespace()).of(EntryPath.parse(request.getDirectory()), responses::send)));
     }
 
     @Override

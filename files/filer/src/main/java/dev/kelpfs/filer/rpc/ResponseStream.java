@@ -48,7 +48,9 @@ final class ResponseStream<T> {
             long limit = STALL_TIMEOUT.toMillis();
             while (!responses.isReady()) {
                 if (responses.isCancelled()) throw new InterruptedIOException("client disconnected");
-                if (limit <= 0) throw new InterruptedIOException("client has not read any responses for " + STALL_TIMEOUT.toMinutes() + " minutes");
+                if (limit <= 0)
+                    throw new InterruptedIOException(
+                            "client has not read any responses for " + STALL_TIMEOUT.toMinutes() + " minutes");
                 try {
                     monitor.wait(Math.min(limit, 1000));
                 } catch (InterruptedException stopping) {

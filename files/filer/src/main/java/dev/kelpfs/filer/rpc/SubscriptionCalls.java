@@ -42,20 +42,30 @@ final class SubscriptionCalls {
      *
      * @param isLocal whether to send only changes made on this filer
      */
-    void subscribe(SubscribeMetadataRequest request, boolean isLocal, CallDetails call, ResponseStream<SubscribeMetadataResponse> out)
+    void subscribe(
+            SubscribeMetadataRequest request,
+            boolean isLocal,
+            CallDetails call,
+            ResponseStream<SubscribeMetadataResponse> out)
             throws StatusException, IOException {
-        Registration place = subscribers.register(request, isLocal, call.caller(), self.get(), log.settledNanos())
-                .orElseThrow(() -> Status.UNKNOWN.withDescription("duplicated " + (isLocal ? "local " : "")
-                        + "subscription detected for client " + request.getClientName() + " id " + request.getClientId()).asException());
+        Registration place = subscribers
+                .register(request, isLocal, call.caller(), self.get(), log.settledNanos())
+                .orElseThrow(() -> Status.UNKNOWN
+                        .withDescription("duplicated " + (isLocal ? "local " : "") + "subscription detected for client "
+                                + request.getClientName() + " id " + request.getClientId())
+                        .asException());
         try (place) {
             new Subscription(log, ticker, request, out::send)
                     .run(() -> place.isReplaced() || out.isCancelled() || isStopping.getAsBoolean());
         }
         // Otherwise the subscriber would mistake this for the end of the requested events.
-        if (isStopping.getAsBoolean()) throw Status.UNAVAILABLE.withDescription("filer is shutting down").asException();
+        if (isStopping.getAsBoolean())
+            throw Status.UNAVAILABLE.withDescription("filer is shutting down").asException();
     }
 
     ListMetadataSubscribersResponse subscribers(ListMetadataSubscribersRequest request) {
-        return ListMetadataSubscribersResponse.newBuilder().addAllSubscribers(subscribers.all(request.getClientTypesList())).build();
+        return ListMetadataSubscribersResponse.newBuilder()
+                .addAllSubscribers(subscribers.all(request.getClientTypesList()))
+                .build();
     }
 }

@@ -53,13 +53,15 @@ final class TransactionCalls {
             try {
                 response.addResponses(run(each));
             } catch (StatusException | EntryPathException | NamespaceException rejected) {
-                response.addResponses(ObjectTransactionResponse.newBuilder().setError(String.valueOf(rejected.getMessage())));
+                response.addResponses(
+                        ObjectTransactionResponse.newBuilder().setError(String.valueOf(rejected.getMessage())));
             }
         }
         return response.build();
     }
 
-    ObjectTransactionResponse run(ObjectTransactionRequest request) throws StatusException, NamespaceException, IOException {
+    ObjectTransactionResponse run(ObjectTransactionRequest request)
+            throws StatusException, NamespaceException, IOException {
         require(!request.getLockKey().isEmpty(), "lock_key");
         Precondition condition = conditions.of(request.getCondition());
         Origin origin = new Origin(request.getSignaturesList(), request.getIsFromOtherCluster());
@@ -73,7 +75,9 @@ final class TransactionCalls {
                     try {
                         run(request.getMutations(i), changes, origin);
                     } catch (NamespaceException | EntryPathException rejected) {
-                        return ObjectTransactionResponse.newBuilder().setError("mutation " + i + ": " + rejected.getMessage()).build();
+                        return ObjectTransactionResponse.newBuilder()
+                                .setError("mutation " + i + ": " + rejected.getMessage())
+                                .build();
                     }
                 }
                 return ObjectTransactionResponse.getDefaultInstance();
@@ -81,12 +85,16 @@ final class TransactionCalls {
         } catch (NamespaceException rejected) {
             if (rejected.reason() != Reason.PRECONDITION_FAILED) throw rejected;
             return ObjectTransactionResponse.newBuilder()
-                    .setError(rejected.getMessage()).setErrorCode(FilerError.PRECONDITION_FAILED).build();
+                    .setError(rejected.getMessage())
+                    .setErrorCode(FilerError.PRECONDITION_FAILED)
+                    .build();
         }
     }
 
     private void run(ObjectMutation mutation, Changes changes, Origin origin) throws NamespaceException, IOException {
-        String name = mutation.getEntry().getName().isEmpty() ? mutation.getName() : mutation.getEntry().getName();
+        String name = mutation.getEntry().getName().isEmpty()
+                ? mutation.getName()
+                : mutation.getEntry().getName();
         EntryPath path = EntryPath.parse(mutation.getDirectory()).child(name);
         WriteOptions options = WriteOptions.DEFAULT.from(origin);
         switch (mutation.getType()) {
@@ -106,7 +114,9 @@ final class TransactionCalls {
 
     private static void delete(EntryPath path, ObjectMutation mutation, Changes changes, Origin origin)
             throws NamespaceException, IOException {
-        changes.delete(path, new DeleteOptions(Precondition.NONE, mutation.getIsRecursive(), mutation.getIsDeleteData(), origin));
+        changes.delete(
+                path,
+                new DeleteOptions(Precondition.NONE, mutation.getIsRecursive(), mutation.getIsDeleteData(), origin));
         if (!mutation.getRemoveEmptyParent()) return;
         try {
             changes.delete(path.parent(), DeleteOptions.DEFAULT.from(origin));
@@ -121,9 +131,11 @@ final class TransactionCalls {
         FuseAttributes.Builder attributes = entry.getAttributesBuilder();
         if (patch.getSetContent()) {
             entry.setContent(patch.getContent());
-            if (!EntryMode.isDirectory(current)) attributes.setFileSize(patch.getContent().size());
+            if (!EntryMode.isDirectory(current))
+                attributes.setFileSize(patch.getContent().size());
         }
-        if (patch.getTouchMtime()) attributes.setMtime(clock.instant().getEpochSecond()).setMtimeNs(0);
+        if (patch.getTouchMtime())
+            attributes.setMtime(clock.instant().getEpochSecond()).setMtimeNs(0);
         return entry.build();
     }
 
@@ -143,20 +155,33 @@ final class TransactionCalls {
         Optional<Entry> latest = Optional.ofNullable(found[0]);
         Entry.Builder changed = pointer.toBuilder();
         for (Map.Entry<String, String> copy : rule.getCopyExtendedMap().entrySet()) {
-            set(changed, copy.getKey(), latest.map(entry -> entry.getExtendedMap().get(copy.getValue())));
+            set(
+                    changed,
+                    copy.getKey(),
+                    latest.map(entry -> entry.getExtendedMap().get(copy.getValue())));
         }
         set(changed, rule.getNameToKey(), latest.map(entry -> ByteString.copyFromUtf8(entry.getName())));
         set(changed, rule.getSizeToKey(), latest.map(entry -> decimal(EntryContent.size(entry))));
-        set(changed, rule.getMtimeToKey(), latest.map(entry -> decimal(entry.getAttributes().getMtime())));
+        set(
+                changed,
+                rule.getMtimeToKey(),
+                latest.map(entry -> decimal(entry.getAttributes().getMtime())));
         changes.create(path, changed.build(), options);
 
-        String before = pointer.getExtendedOrDefault(rule.getNameToKey(), ByteString.EMPTY).toStringUtf8();
-        boolean hasChanged = !before.isEmpty() && !before.equals(latest.map(Entry::getName).orElse(""));
+        String before = pointer.getExtendedOrDefault(rule.getNameToKey(), ByteString.EMPTY)
+                .toStringUtf8();
+        boolean hasChanged =
+                !before.isEmpty() && !before.equals(latest.map(Entry::getName).orElse(""));
         if (rule.getDemoteKey().isEmpty() || !hasChanged) return;
         EntryPath former = directory.child(before);
         Optional<Entry> demoted = changes.find(former);
         if (demoted.isPresent()) {
-            changes.create(former, demoted.get().toBuilder().putExtended(rule.getDemoteKey(), rule.getDemoteValue()).build(), options);
+            changes.create(
+                    former,
+                    demoted.get().toBuilder()
+                            .putExtended(rule.getDemoteKey(), rule.getDemoteValue())
+                            .build(),
+                    options);
         }
     }
 

@@ -21,6 +21,7 @@ import java.util.Optional;
 final class WriteConditions {
     /** Attribute holding the ETag of gateway objects, which takes precedence over the one computed from the data. */
     private static final String GATEWAY_TAG = "Seaweed-X-Amz-ETag";
+
     private static final String WEAK = "W/";
 
     private final InstantSource clock;
@@ -33,7 +34,9 @@ final class WriteConditions {
     Precondition of(WriteCondition condition) {
         return current -> {
             for (Clause clause : condition.getClausesList()) {
-                if (!holds(clause, current)) throw new NamespaceException(Reason.PRECONDITION_FAILED, clause.getKind().toString());
+                if (!holds(clause, current))
+                    throw new NamespaceException(
+                            Reason.PRECONDITION_FAILED, clause.getKind().toString());
             }
         };
     }
@@ -48,9 +51,12 @@ final class WriteConditions {
             case IF_UNMODIFIED_SINCE -> current.isEmpty() || modified(current.get()) <= clause.getUnixTime();
             case IF_MODIFIED_SINCE -> current.isEmpty() || modified(current.get()) > clause.getUnixTime();
             case IF_EXTENDED_NOT_EQUAL ->
-                    current.isEmpty() || !extended(current.get(), clause.getExtKey()).equals(Optional.of(clause.getExtValue()));
+                current.isEmpty()
+                        || !extended(current.get(), clause.getExtKey()).equals(Optional.of(clause.getExtValue()));
             case IF_EXTENDED_TIME_ELAPSED -> current.isEmpty() || !isRetained(clause, current.get());
-            case IF_CHUNKS_EQUAL -> sorted(clause.getFidsList()).equals(current.map(WriteConditions::chunkIds).orElse(List.of()));
+            case IF_CHUNKS_EQUAL ->
+                sorted(clause.getFidsList())
+                        .equals(current.map(WriteConditions::chunkIds).orElse(List.of()));
             // Unknown conditions never hold.
             case UNRECOGNIZED -> false;
         };
@@ -73,7 +79,9 @@ final class WriteConditions {
 
     private static String plain(String tag) {
         String strong = tag.startsWith(WEAK) ? tag.substring(WEAK.length()) : tag;
-        return strong.length() > 1 && strong.startsWith("\"") && strong.endsWith("\"") ? strong.substring(1, strong.length() - 1) : strong;
+        return strong.length() > 1 && strong.startsWith("\"") && strong.endsWith("\"")
+                ? strong.substring(1, strong.length() - 1)
+                : strong;
     }
 
     private static Optional<String> extended(Entry entry, String key) {

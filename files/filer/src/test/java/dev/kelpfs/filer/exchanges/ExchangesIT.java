@@ -29,9 +29,23 @@ import org.junit.jupiter.api.TestFactory;
 class ExchangesIT {
     /** Suites whose cases use disjoint paths and can therefore run concurrently. */
     private static final List<String> INDEPENDENT = List.of(
-            "append-offset", "chunks-and-etags", "conditions-grpc", "entries-grpc", "events-grpc", "kv-locks-grpc", "listing",
-            "move-copy-delete", "ranges-and-conditions", "rename-grpc", "start-options", "tagging-and-headers", "tokens",
-            "transactions-grpc", "ttl", "tus", "upload-forms");
+            "append-offset",
+            "chunks-and-etags",
+            "conditions-grpc",
+            "entries-grpc",
+            "events-grpc",
+            "kv-locks-grpc",
+            "listing",
+            "move-copy-delete",
+            "ranges-and-conditions",
+            "rename-grpc",
+            "start-options",
+            "tagging-and-headers",
+            "tokens",
+            "transactions-grpc",
+            "ttl",
+            "tus",
+            "upload-forms");
     /** Suite in which each case replaces all path rules. */
     private static final String RULES = "path-configuration";
 
@@ -46,15 +60,45 @@ class ExchangesIT {
         cluster = FilerCluster.start(directory);
         add("filer", cluster.filer("names", UnaryOperator.identity()));
         HttpSettings defaults = HttpSettings.DEFAULT;
-        Server small = cluster.filer("small", config -> config.withHttp(new HttpSettings(
-                1 << 20, 100, true, defaults.owner(), new HttpSettings.Listing(3, true, true, true), false, List.of(), OptionalInt.of(0),
-                HttpSettings.Resumable.NONE, HttpSettings.Transfers.UNLIMITED)));
+        Server small = cluster.filer(
+                "small",
+                config -> config.withHttp(new HttpSettings(
+                        1 << 20,
+                        100,
+                        true,
+                        defaults.owner(),
+                        new HttpSettings.Listing(3, true, true, true),
+                        false,
+                        List.of(),
+                        OptionalInt.of(0),
+                        HttpSettings.Resumable.NONE,
+                        HttpSettings.Transfers.UNLIMITED)));
         add("small", small);
-        add("readonly", small, new ServerAddress(small.address().host(), small.port("readonly").orElseThrow(), small.address().grpcPort()));
-        SecuritySettings keys = new SecuritySettings(TokenSettings.NONE, TokenSettings.of("writekey", "readkey"), List.of());
-        add("keyed", cluster.filer("keyed", config -> config.withSecurity(keys).withHttp(new HttpSettings(
-                defaults.chunkBytes(), 0, false, defaults.owner(), defaults.listing(), false, List.of("http://good.example", "http://two.example"),
-                OptionalInt.empty(), HttpSettings.Resumable.NONE, HttpSettings.Transfers.UNLIMITED))));
+        add(
+                "readonly",
+                small,
+                new ServerAddress(
+                        small.address().host(),
+                        small.port("readonly").orElseThrow(),
+                        small.address().grpcPort()));
+        SecuritySettings keys =
+                new SecuritySettings(TokenSettings.NONE, TokenSettings.of("writekey", "readkey"), List.of());
+        add(
+                "keyed",
+                cluster.filer(
+                        "keyed",
+                        config -> config.withSecurity(keys)
+                                .withHttp(new HttpSettings(
+                                        defaults.chunkBytes(),
+                                        0,
+                                        false,
+                                        defaults.owner(),
+                                        defaults.listing(),
+                                        false,
+                                        List.of("http://good.example", "http://two.example"),
+                                        OptionalInt.empty(),
+                                        HttpSettings.Resumable.NONE,
+                                        HttpSettings.Transfers.UNLIMITED))));
         SecuritySettings writes = new SecuritySettings(TokenSettings.NONE, TokenSettings.of("writekey", ""), List.of());
         add("ruled", cluster.filer("ruled", config -> config.withSecurity(writes)));
     }
@@ -75,7 +119,10 @@ class ExchangesIT {
         RpcChannels channels = new RpcChannels(cluster.rpc(), server.clientTls());
         CHANNELS.add(channels);
         ManagedChannel channel = channels.to(address);
-        EXCHANGES.add(name, new Endpoint(address.http(), (method, message, take) -> JsonCalls.call(channel, method, message, take)));
+        EXCHANGES.add(
+                name,
+                new Endpoint(
+                        address.http(), (method, message, take) -> JsonCalls.call(channel, method, message, take)));
     }
 
     @TestFactory

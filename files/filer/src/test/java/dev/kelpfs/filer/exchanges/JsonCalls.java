@@ -42,28 +42,35 @@ final class JsonCalls {
         try {
             return respond(channel, method, message, take);
         } catch (StatusRuntimeException failed) {
-            throw new CallFailed(failed.getStatus().getCode() + ": " + failed.getStatus().getDescription(), failed);
+            throw new CallFailed(
+                    failed.getStatus().getCode() + ": " + failed.getStatus().getDescription(), failed);
         }
     }
 
-    private static JsonElement respond(ManagedChannel channel, String method, JsonElement message, int take) throws Exception {
+    private static JsonElement respond(ManagedChannel channel, String method, JsonElement message, int take)
+            throws Exception {
         var descriptor = SERVICE.findMethodByName(method);
-        MethodType type = descriptor.isClientStreaming() ? MethodType.BIDI_STREAMING
+        MethodType type = descriptor.isClientStreaming()
+                ? MethodType.BIDI_STREAMING
                 : descriptor.isServerStreaming() ? MethodType.SERVER_STREAMING : MethodType.UNARY;
-        MethodDescriptor<DynamicMessage, DynamicMessage> call = MethodDescriptor.<DynamicMessage, DynamicMessage>newBuilder()
-                .setType(type)
-                .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE.getFullName(), method))
-                .setRequestMarshaller(ProtoUtils.marshaller(DynamicMessage.getDefaultInstance(descriptor.getInputType())))
-                .setResponseMarshaller(ProtoUtils.marshaller(DynamicMessage.getDefaultInstance(descriptor.getOutputType())))
-                .build();
+        MethodDescriptor<DynamicMessage, DynamicMessage> call =
+                MethodDescriptor.<DynamicMessage, DynamicMessage>newBuilder()
+                        .setType(type)
+                        .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE.getFullName(), method))
+                        .setRequestMarshaller(
+                                ProtoUtils.marshaller(DynamicMessage.getDefaultInstance(descriptor.getInputType())))
+                        .setResponseMarshaller(
+                                ProtoUtils.marshaller(DynamicMessage.getDefaultInstance(descriptor.getOutputType())))
+                        .build();
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (type == MethodType.UNARY) {
-            return json(ClientCalls.blockingUnaryCall(channel, call, options, message(descriptor.getInputType(), message)));
+            return json(
+                    ClientCalls.blockingUnaryCall(channel, call, options, message(descriptor.getInputType(), message)));
         }
         JsonArray responses = new JsonArray();
         if (type == MethodType.SERVER_STREAMING) {
-            Iterator<DynamicMessage> stream =
-                    ClientCalls.blockingServerStreamingCall(channel, call, options, message(descriptor.getInputType(), message));
+            Iterator<DynamicMessage> stream = ClientCalls.blockingServerStreamingCall(
+                    channel, call, options, message(descriptor.getInputType(), message));
             while (responses.size() < take && stream.hasNext()) responses.add(json(stream.next()));
             return responses;
         }
@@ -113,6 +120,7 @@ final class JsonCalls {
     }
 
     private static JsonElement json(DynamicMessage message) throws InvalidProtocolBufferException {
-        return JsonParser.parseString(JsonFormat.printer().preservingProtoFieldNames().print(message));
+        return JsonParser.parseString(
+                JsonFormat.printer().preservingProtoFieldNames().print(message));
     }
 }

@@ -79,12 +79,17 @@ class FilesOverHttpIT {
     @Test
     void readsAnyRangeOfLargeFile() throws IOException {
         byte[] content = new Seed(1).bytes(9 << 20);
-        assertThat(RawHttpClient.send(filer.address().http(), "PUT", "/large", Map.of(), content).status()).isEqualTo(201);
+        assertThat(RawHttpClient.send(filer.address().http(), "PUT", "/large", Map.of(), content)
+                        .status())
+                .isEqualTo(201);
 
-        assertThat(RawHttpClient.send(filer.address().http(), "GET", "/large", Map.of(), new byte[0]).body()).isEqualTo(content);
+        assertThat(RawHttpClient.send(filer.address().http(), "GET", "/large", Map.of(), new byte[0])
+                        .body())
+                .isEqualTo(content);
         int boundary = 4 << 20;
         Map<String, String> range = Map.of("Range", "bytes=" + (boundary - 3) + "-" + (boundary + 2));
-        assertThat(RawHttpClient.send(filer.address().http(), "GET", "/large", range, new byte[0]).body())
+        assertThat(RawHttpClient.send(filer.address().http(), "GET", "/large", range, new byte[0])
+                        .body())
                 .isEqualTo(Arrays.copyOfRange(content, boundary - 3, boundary + 3));
     }
 
@@ -95,9 +100,11 @@ class FilesOverHttpIT {
         String type = "Multipart/Form-Data; boundary=m";
 
         assertThat(send("POST", "/several/", form, "Content-Type", type).text())
-                .isEqualTo("{\"name\":\"a\",\"size\":1,\"files\":[{\"name\":\"a\",\"size\":1},{\"name\":\"b\",\"size\":2}]}");
+                .isEqualTo(
+                        "{\"name\":\"a\",\"size\":1,\"files\":[{\"name\":\"a\",\"size\":1},{\"name\":\"b\",\"size\":2}]}");
         assertThat(read("/several/a") + read("/several/b")).isEqualTo("ABB");
-        assertThat(send("POST", "/one-path", form, "Content-Type", type).status()).isEqualTo(400);
+        assertThat(send("POST", "/one-path", form, "Content-Type", type).status())
+                .isEqualTo(400);
         assertThat(send("GET", "/one-path", "").status()).isEqualTo(404);
     }
 
@@ -114,10 +121,15 @@ class FilesOverHttpIT {
         }
         assertThat(send("GET", "/form", "").status()).isEqualTo(404);
 
-        assertThat(send("PUT", "/no-form", "a saved body", "Content-Type", type).status()).isEqualTo(201);
+        assertThat(send("PUT", "/no-form", "a saved body", "Content-Type", type).status())
+                .isEqualTo(201);
         assertThat(read("/no-form")).isEqualTo("a saved body");
-        assertThat(send("PUT", "/german", "x", "Content-Language", "de", "Content-Encoding", "br").status()).isEqualTo(201);
-        assertThat(send("GET", "/german", "").headers()).containsEntry("content-language", "de").containsEntry("content-encoding", "br");
+        assertThat(send("PUT", "/german", "x", "Content-Language", "de", "Content-Encoding", "br")
+                        .status())
+                .isEqualTo(201);
+        assertThat(send("GET", "/german", "").headers())
+                .containsEntry("content-language", "de")
+                .containsEntry("content-encoding", "br");
         assertThat(send("PUT", "/empty", "").text()).contains("\"size\":0");
     }
 
@@ -137,9 +149,15 @@ class FilesOverHttpIT {
         assertThat(send("POST", "/private/?mode=700", "").status()).isEqualTo(201);
         assertThat(send("GET", "/private?metadata=true", "").text()).contains("\"Mode\":" + (1L << 31 | 0700));
 
-        for (String target : List.of("/moved?mv.from=/both/below", "/moved?cp.from=/both/below", "/inline?saveInside=true&replication=000",
+        for (String target : List.of(
+                "/moved?mv.from=/both/below",
+                "/moved?cp.from=/both/below",
+                "/inline?saveInside=true&replication=000",
                 "/buckets/pictures/a?collection=mine")) {
-            assertThat(send(target.contains("from") ? "POST" : "PUT", target, "content").status()).as(target).isEqualTo(400);
+            assertThat(send(target.contains("from") ? "POST" : "PUT", target, "content")
+                            .status())
+                    .as(target)
+                    .isEqualTo(400);
         }
         assertThat(read("/both/below")).isEqualTo("two");
     }
@@ -151,7 +169,8 @@ class FilesOverHttpIT {
                 + " {\"locationPrefix\": \"/brief/\", \"ttl\": \"1h\"},"
                 + " {\"locationPrefix\": \"/etc/\", \"readOnly\": true, \"worm\": true, \"ttl\": \"1m\"}]}";
         cluster.setRules(filer, rules);
-        for (String directory : List.of("/fixed", "/later")) assertThat(send("PUT", directory + "/a", "one").status()).isEqualTo(201);
+        for (String directory : List.of("/fixed", "/later"))
+            assertThat(send("PUT", directory + "/a", "one").status()).isEqualTo(201);
         assertThat(send("PUT", "/fixed/a", "two").status()).isEqualTo(403);
         assertThat(send("POST", "/elsewhere?mv.from=/fixed/a", "").status()).isEqualTo(403);
         assertThat(send("DELETE", "/fixed/a", "").status()).isEqualTo(403);
@@ -168,9 +187,12 @@ class FilesOverHttpIT {
     /** Regression test: a moved file expired after an hour regardless of its new path. */
     @Test
     void movedFileTakesTtlOfNewPath() throws IOException {
-        String rules = "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/hour/\", \"ttl\": \"1h\", \"collection\": \"hour\"}]}";
+        String rules =
+                "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/hour/\", \"ttl\": \"1h\", \"collection\": \"hour\"}]}";
         cluster.setRules(filer, rules);
-        assertThat(send("PUT", "/hour/dir/a", "compressed text ".repeat(100), "Content-Type", "text/plain").status()).isEqualTo(201);
+        assertThat(send("PUT", "/hour/dir/a", "compressed text ".repeat(100), "Content-Type", "text/plain")
+                        .status())
+                .isEqualTo(201);
         assertThat(send("PUT", "/hour/b", "two").status()).isEqualTo(201);
         assertThat(send("POST", "/moved?mv.from=/hour/dir", "").status()).isEqualTo(204);
         assertThat(send("POST", "/hour/moved?mv.from=/moved/a", "").status()).isEqualTo(204);
@@ -197,7 +219,8 @@ class FilesOverHttpIT {
         assertThat(send("PUT", "/double/f/below", "x").status()).isEqualTo(201);
         assertThat(send("POST", "/double/copy?cp.from=/double/f", "").status()).isEqualTo(204);
         assertThat(read("/double/copy")).isEqualTo("content");
-        assertThat(send("PUT", "/double/copy", "a file can be replaced").status()).isEqualTo(201);
+        assertThat(send("PUT", "/double/copy", "a file can be replaced").status())
+                .isEqualTo(201);
         assertThat(send("POST", "/double/none?cp.from=/double", "").status()).isEqualTo(400);
     }
 
@@ -219,16 +242,23 @@ class FilesOverHttpIT {
 
     @Test
     void gatewayAttributesAreNotTags() throws IOException {
-        assertThat(send("PUT", "/owned", "x", "Seaweed-X-Amz-Owner", "anna", "Seaweed-Color", "red").status()).isEqualTo(201);
+        assertThat(send("PUT", "/owned", "x", "Seaweed-X-Amz-Owner", "anna", "Seaweed-Color", "red")
+                        .status())
+                .isEqualTo(201);
         assertThat(send("DELETE", "/owned?tagging", "").status()).isEqualTo(202);
-        assertThat(send("GET", "/owned?metadata=true", "").text()).contains("X-Amz-Owner").doesNotContain("Color");
-        assertThat(send("PUT", "/owned?tagging", "", "Seaweed-X-Amz-Owner", "eve").status()).isEqualTo(400);
+        assertThat(send("GET", "/owned?metadata=true", "").text())
+                .contains("X-Amz-Owner")
+                .doesNotContain("Color");
+        assertThat(send("PUT", "/owned?tagging", "", "Seaweed-X-Amz-Owner", "eve")
+                        .status())
+                .isEqualTo(400);
     }
 
     /** Otherwise caches would keep serving the old content. */
     @Test
     void appendClearsObjectEtag() throws Exception {
-        assertThat(send("PUT", "/object", "one", "Seaweed-X-Amz-ETag", "0123").status()).isEqualTo(201);
+        assertThat(send("PUT", "/object", "one", "Seaweed-X-Amz-ETag", "0123").status())
+                .isEqualTo(201);
         assertThat(send("GET", "/object?metadata=true", "").text()).contains("X-Amz-Etag");
         assertThat(send("PUT", "/object?op=append", "two").status()).isEqualTo(201);
         assertThat(read("/object")).isEqualTo("onetwo");
@@ -237,24 +267,36 @@ class FilesOverHttpIT {
 
     @Test
     void contentEncodingFollowsData() throws IOException {
-        assertThat(send("PUT", "/encoded", "packed", "Content-Encoding", "br", "Cache-Control", "no-store").status()).isEqualTo(201);
-        assertThat(send("PUT", "/plain", "plain", "Cache-Control", "max-age=5").status()).isEqualTo(201);
-        assertThat(send("POST", "/plain?cp.from=/encoded&overwrite=true&dataOnly=true", "").status()).isEqualTo(204);
+        assertThat(send("PUT", "/encoded", "packed", "Content-Encoding", "br", "Cache-Control", "no-store")
+                        .status())
+                .isEqualTo(201);
+        assertThat(send("PUT", "/plain", "plain", "Cache-Control", "max-age=5").status())
+                .isEqualTo(201);
+        assertThat(send("POST", "/plain?cp.from=/encoded&overwrite=true&dataOnly=true", "")
+                        .status())
+                .isEqualTo(204);
         assertThat(send("GET", "/plain", "").headers())
-                .containsEntry("content-encoding", "br").containsEntry("cache-control", "max-age=5");
+                .containsEntry("content-encoding", "br")
+                .containsEntry("cache-control", "max-age=5");
 
         String form = "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"a\"\r\n%s\r\nA\r\n--m--\r\n";
         String type = "multipart/form-data; boundary=m";
-        assertThat(send("POST", "/forms/", form.formatted(""), "Content-Type", type, "Content-Encoding", "br").status()).isEqualTo(201);
+        assertThat(send("POST", "/forms/", form.formatted(""), "Content-Type", type, "Content-Encoding", "br")
+                        .status())
+                .isEqualTo(201);
         assertThat(send("GET", "/forms/a", "").headers()).containsEntry("content-encoding", "br");
-        assertThat(send("POST", "/forms/", form.formatted("Seaweed-Owner: kim\r\n"), "Content-Type", type).status()).isEqualTo(400);
+        assertThat(send("POST", "/forms/", form.formatted("Seaweed-Owner: kim\r\n"), "Content-Type", type)
+                        .status())
+                .isEqualTo(400);
     }
 
     @Test
     void preconditionPreventsOverwrite() throws IOException {
         assertThat(send("PUT", "/once", "first", "If-None-Match", "*").status()).isEqualTo(201);
-        assertThat(send("PUT", "/once", "second", "If-None-Match", "*").status()).isEqualTo(412);
-        assertThat(send("PUT", "/once", "second", "If-Match", "\"another\"").status()).isEqualTo(412);
+        assertThat(send("PUT", "/once", "second", "If-None-Match", "*").status())
+                .isEqualTo(412);
+        assertThat(send("PUT", "/once", "second", "If-Match", "\"another\"").status())
+                .isEqualTo(412);
         assertThat(read("/once")).isEqualTo("first");
         String tag = send("HEAD", "/once", "").headers().get("etag");
         assertThat(send("PUT", "/once", "second", "If-Match", tag).status()).isEqualTo(201);
@@ -272,22 +314,35 @@ class FilesOverHttpIT {
     void resumesUploadAfterDisconnect() throws Exception {
         byte[] content = new Seed(2).bytes(20 << 20);
         String length = Integer.toString(content.length);
-        String upload = send("POST", "/.tus/resumed", "", "Tus-Resumable", "1.0.0", "Upload-Length", length).headers().get("location");
+        String upload = send("POST", "/.tus/resumed", "", "Tus-Resumable", "1.0.0", "Upload-Length", length)
+                .headers()
+                .get("location");
         // Send more than the buffers between the client and the filer can hold.
-        sendAndAbort("PATCH " + upload + " HTTP/1.1\r\nHost: x\r\nTus-Resumable: 1.0.0\r\nUpload-Offset: 0\r\nContent-Type: "
-                + TusHeaders.CONTENT_TYPE + "\r\nContent-Length: " + length + "\r\n\r\n"
-                + new String(content, 0, content.length - 1, ISO_8859_1));
+        sendAndAbort(
+                "PATCH " + upload + " HTTP/1.1\r\nHost: x\r\nTus-Resumable: 1.0.0\r\nUpload-Offset: 0\r\nContent-Type: "
+                        + TusHeaders.CONTENT_TYPE + "\r\nContent-Length: " + length + "\r\n\r\n"
+                        + new String(content, 0, content.length - 1, ISO_8859_1));
 
         int[] offset = new int[1];
         Await.until("the received bytes are persisted", TIMEOUT, () -> {
-            offset[0] = Integer.parseInt(send("HEAD", upload, "", "Tus-Resumable", "1.0.0").headers().get("upload-offset"));
+            offset[0] = Integer.parseInt(
+                    send("HEAD", upload, "", "Tus-Resumable", "1.0.0").headers().get("upload-offset"));
             return offset[0] > 0;
         });
         Map<String, String> headers = Map.of(
-                "Tus-Resumable", "1.0.0", "Upload-Offset", Integer.toString(offset[0]), "Content-Type", TusHeaders.CONTENT_TYPE);
+                "Tus-Resumable",
+                "1.0.0",
+                "Upload-Offset",
+                Integer.toString(offset[0]),
+                "Content-Type",
+                TusHeaders.CONTENT_TYPE);
         byte[] rest = Arrays.copyOfRange(content, offset[0], content.length);
-        assertThat(RawHttpClient.send(filer.address().http(), "PATCH", upload, headers, rest).status()).isEqualTo(204);
-        assertThat(RawHttpClient.send(filer.address().http(), "GET", "/resumed", Map.of(), new byte[0]).body()).isEqualTo(content);
+        assertThat(RawHttpClient.send(filer.address().http(), "PATCH", upload, headers, rest)
+                        .status())
+                .isEqualTo(204);
+        assertThat(RawHttpClient.send(filer.address().http(), "GET", "/resumed", Map.of(), new byte[0])
+                        .body())
+                .isEqualTo(content);
     }
 
     /** Sends the start of a request and disconnects. */
@@ -312,9 +367,14 @@ class FilesOverHttpIT {
         assertThat(send("PUT", "/log", "x").status()).isEqualTo(201);
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty())) {
             var files = SeaweedFilerGrpc.newBlockingStub(channels.to(filer.address()));
-            FileChunk chunk = files.lookupDirectoryEntry(LookupDirectoryEntryRequest.newBuilder().setDirectory("/").setName("log").build())
-                    .getEntry().getChunks(0);
-            AppendToEntryRequest.Builder more = AppendToEntryRequest.newBuilder().setDirectory("/").setEntryName("log");
+            FileChunk chunk = files.lookupDirectoryEntry(LookupDirectoryEntryRequest.newBuilder()
+                            .setDirectory("/")
+                            .setName("log")
+                            .build())
+                    .getEntry()
+                    .getChunks(0);
+            AppendToEntryRequest.Builder more =
+                    AppendToEntryRequest.newBuilder().setDirectory("/").setEntryName("log");
             for (int i = 0; i < 1000; i++) more.addChunks(chunk);
             files.appendToEntry(more.build());
         }
@@ -335,21 +395,38 @@ class FilesOverHttpIT {
             assertThat(send("GET", path, "").status()).as(path).isEqualTo(403);
         }
         for (String request : List.of(
-                "PUT " + inside, "PUT /etc/iam/identities/eve.json", "PUT /etc/iam", "PUT " + inside + "?tagging", "POST /etc/s3/new/",
-                "DELETE " + inside, "DELETE " + inside + "?tagging", "DELETE /etc/seaweedfs?recursive=true", "DELETE /etc?recursive=true",
-                "POST /open?cp.from=" + inside, "POST /open?mv.from=/etc/seaweedfs", "POST /open?mv.from=/etc",
-                "POST /etc/iam?mv.from=/mine/iam", "POST /etc?mv.from=/mine", "POST /etc/?mv.from=/mine/iam",
+                "PUT " + inside,
+                "PUT /etc/iam/identities/eve.json",
+                "PUT /etc/iam",
+                "PUT " + inside + "?tagging",
+                "POST /etc/s3/new/",
+                "DELETE " + inside,
+                "DELETE " + inside + "?tagging",
+                "DELETE /etc/seaweedfs?recursive=true",
+                "DELETE /etc?recursive=true",
+                "POST /open?cp.from=" + inside,
+                "POST /open?mv.from=/etc/seaweedfs",
+                "POST /open?mv.from=/etc",
+                "POST /etc/iam?mv.from=/mine/iam",
+                "POST /etc?mv.from=/mine",
+                "POST /etc/?mv.from=/mine/iam",
                 "POST " + inside + "?cp.from=/etc/hosts")) {
             String[] words = request.split(" ");
             assertThat(send(words[0], words[1], "").status()).as(request).isEqualTo(403);
         }
         for (String change : List.of(
-                "do=delete&name=seaweedfs&recursive=true", "do=folder&name=iam", "do=rename&name=seaweedfs&to=/open",
+                "do=delete&name=seaweedfs&recursive=true",
+                "do=folder&name=iam",
+                "do=rename&name=seaweedfs&to=/open",
                 "do=rename&name=hosts&to=/etc/iam")) {
             assertThat(form("/etc/", change).status()).as(change).isEqualTo(403);
         }
-        assertThat(send("POST", "/.tus/etc/iam/x", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1").status()).isEqualTo(403);
-        assertThat(send("DELETE", "/etc/hosts", "").status()).as("a sibling of the protected directories").isEqualTo(204);
+        assertThat(send("POST", "/.tus/etc/iam/x", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1")
+                        .status())
+                .isEqualTo(403);
+        assertThat(send("DELETE", "/etc/hosts", "").status())
+                .as("a sibling of the protected directories")
+                .isEqualTo(204);
     }
 
     @Test
@@ -364,7 +441,8 @@ class FilesOverHttpIT {
 
     @Test
     void uiWorksWithPlainForms() throws IOException {
-        assertThat(form("/page/", "do=folder&name=a%26%3Cb%3E").headers().get("location")).isEqualTo("/page/");
+        assertThat(form("/page/", "do=folder&name=a%26%3Cb%3E").headers().get("location"))
+                .isEqualTo("/page/");
         assertThat(read("/page/")).contains("a&amp;&lt;b&gt;").doesNotContain("<b>");
         assertThat(form("/page/", "do=rename&name=a%26%3Cb%3E&to=c").status()).isEqualTo(303);
         assertThat(send("PUT", "/page/c/file", "x").status()).isEqualTo(201);
@@ -383,19 +461,37 @@ class FilesOverHttpIT {
     void deniesCrossSiteWrites() throws IOException {
         assertThat(send("PUT", "/target", "x").status()).isEqualTo(201);
         for (String[] foreign : new String[][] {
-                {"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Site", "same-site"}, {"Origin", "http://evil.example"}, {"Origin", "null"}}) {
+            {"Sec-Fetch-Site", "cross-site"},
+            {"Sec-Fetch-Site", "same-site"},
+            {"Origin", "http://evil.example"},
+            {"Origin", "null"}
+        }) {
             for (String request : List.of(
-                    "POST /?page", "DELETE /target", "PUT /target", "POST /target", "POST /moved?mv.from=/target",
+                    "POST /?page",
+                    "DELETE /target",
+                    "PUT /target",
+                    "POST /target",
+                    "POST /moved?mv.from=/target",
                     "POST /copy?cp.from=/target",
-                    "PUT /target?tagging", "DELETE /target?tagging", "POST /new/", "POST /.tus/new", "POST /?proxyChunkId=1,0102030405")) {
+                    "PUT /target?tagging",
+                    "DELETE /target?tagging",
+                    "POST /new/",
+                    "POST /.tus/new",
+                    "POST /?proxyChunkId=1,0102030405")) {
                 String[] words = request.split(" ");
-                RawResponse response = send(words[0], words[1], "do=delete&name=target", "Content-Type", FORM, foreign[0], foreign[1]);
-                assertThat(response.status()).as("%s from %s", request, foreign[1]).isEqualTo(403);
+                RawResponse response =
+                        send(words[0], words[1], "do=delete&name=target", "Content-Type", FORM, foreign[0], foreign[1]);
+                assertThat(response.status())
+                        .as("%s from %s", request, foreign[1])
+                        .isEqualTo(403);
                 assertThat(response.text()).contains("cross-site request");
             }
-            assertThat(send("GET", "/target", "", foreign[0], foreign[1]).text()).as("reads are allowed").isEqualTo("x");
+            assertThat(send("GET", "/target", "", foreign[0], foreign[1]).text())
+                    .as("reads are allowed")
+                    .isEqualTo("x");
         }
-        assertThat(send("PUT", "/target", "y", "Sec-Fetch-Site", "same-origin").status()).isEqualTo(201);
+        assertThat(send("PUT", "/target", "y", "Sec-Fetch-Site", "same-origin").status())
+                .isEqualTo(201);
     }
 
     private static RawResponse form(String path, String fields) throws IOException {
@@ -413,27 +509,57 @@ class FilesOverHttpIT {
     @Test
     void listingsCanBeDisabled() throws IOException {
         HttpSettings defaults = HttpSettings.DEFAULT;
-        Server closed = cluster.filer("closed", config -> config.withHttp(new HttpSettings(
-                defaults.chunkBytes(), 0, false, defaults.owner(), new HttpSettings.Listing(10, false, true, true), false, List.of(),
-                OptionalInt.empty(), HttpSettings.Resumable.NONE, HttpSettings.Transfers.UNLIMITED)));
-        assertThat(RawHttpClient.send(closed.address().http(), "GET", "/", Map.of(), new byte[0]).status()).isEqualTo(403);
+        Server closed = cluster.filer(
+                "closed",
+                config -> config.withHttp(new HttpSettings(
+                        defaults.chunkBytes(),
+                        0,
+                        false,
+                        defaults.owner(),
+                        new HttpSettings.Listing(10, false, true, true),
+                        false,
+                        List.of(),
+                        OptionalInt.empty(),
+                        HttpSettings.Resumable.NONE,
+                        HttpSettings.Transfers.UNLIMITED)));
+        assertThat(RawHttpClient.send(closed.address().http(), "GET", "/", Map.of(), new byte[0])
+                        .status())
+                .isEqualTo(403);
     }
 
     @Test
     void requestsAreCounted() throws Exception {
-        Server counted = cluster.filer("counted", config -> new FilerConfig(
-                config.server().withListeners(config.server().listeners().withMetrics(0)), config.masters(), config.store(),
-                config.database(), config.group(), config.buckets(), config.placement(), config.http(), config.remoteEndpoints()));
-        assertThat(RawHttpClient.send(counted.address().http(), "GET", "/none", Map.of(), new byte[0]).status()).isEqualTo(404);
-        String metrics = counted.address().host() + ":" + counted.port("metrics").orElseThrow();
-        Await.until("the request is counted", TIMEOUT, () -> RawHttpClient.send(metrics, "GET", "/metrics", Map.of(), new byte[0]).text()
-                .contains("SeaweedFS_filer_request_total{code=\"404\",type=\"GET\"} 1.0"));
+        Server counted = cluster.filer(
+                "counted",
+                config -> new FilerConfig(
+                        config.server()
+                                .withListeners(config.server().listeners().withMetrics(0)),
+                        config.masters(),
+                        config.store(),
+                        config.database(),
+                        config.group(),
+                        config.buckets(),
+                        config.placement(),
+                        config.http(),
+                        config.remoteEndpoints()));
+        assertThat(RawHttpClient.send(counted.address().http(), "GET", "/none", Map.of(), new byte[0])
+                        .status())
+                .isEqualTo(404);
+        String metrics =
+                counted.address().host() + ":" + counted.port("metrics").orElseThrow();
+        Await.until(
+                "the request is counted",
+                TIMEOUT,
+                () -> RawHttpClient.send(metrics, "GET", "/metrics", Map.of(), new byte[0])
+                        .text()
+                        .contains("SeaweedFS_filer_request_total{code=\"404\",type=\"GET\"} 1.0"));
     }
 
     @Test
     void queuesUploadsAboveLimit() throws Exception {
-        Server limited = cluster.filer("limited", config -> config.withHttp(
-                HttpSettings.DEFAULT.withTransfers(new HttpSettings.Transfers(0, 1, 0))));
+        Server limited = cluster.filer(
+                "limited",
+                config -> config.withHttp(HttpSettings.DEFAULT.withTransfers(new HttpSettings.Transfers(0, 1, 0))));
         byte[] content = new byte[100_000];
         try (Socket first = sendHeaders(limited, "/first", content.length)) {
             assertThat(line(first)).isEqualTo("HTTP/1.1 100 Continue");
@@ -454,14 +580,18 @@ class FilesOverHttpIT {
     /** Sends the headers of an upload. The filer responds with 100 Continue once the upload is admitted. */
     private static Socket sendHeaders(Server server, String path, int bytes) throws IOException {
         Socket socket = new Socket(server.address().host(), server.address().httpPort());
-        socket.getOutputStream().write(("PUT " + path + " HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: " + bytes
-                + "\r\n\r\n").getBytes(UTF_8));
+        socket.getOutputStream()
+                .write(("PUT " + path + " HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: " + bytes
+                                + "\r\n\r\n")
+                        .getBytes(UTF_8));
         return socket;
     }
 
     private static String line(Socket from) throws IOException {
         StringBuilder line = new StringBuilder();
-        for (int next = from.getInputStream().read(); next != '\n'; next = from.getInputStream().read()) {
+        for (int next = from.getInputStream().read();
+                next != '\n';
+                next = from.getInputStream().read()) {
             if (next < 0) throw new IOException("connection closed after " + line);
             if (next != '\r') line.append((char) next);
         }
@@ -470,12 +600,18 @@ class FilesOverHttpIT {
 
     @Test
     void throttlesDownloads() throws Exception {
-        Server slow = cluster.filer("slow", config -> config.withHttp(
-                HttpSettings.DEFAULT.withTransfers(new HttpSettings.Transfers(0, 0, 1 << 20))));
+        Server slow = cluster.filer(
+                "slow",
+                config ->
+                        config.withHttp(HttpSettings.DEFAULT.withTransfers(new HttpSettings.Transfers(0, 0, 1 << 20))));
         byte[] content = new Seed(3).bytes(500_000);
-        assertThat(RawHttpClient.send(slow.address().http(), "PUT", "/file", Map.of(), content).status()).isEqualTo(201);
+        assertThat(RawHttpClient.send(slow.address().http(), "PUT", "/file", Map.of(), content)
+                        .status())
+                .isEqualTo(201);
         long start = System.nanoTime();
-        assertThat(RawHttpClient.send(slow.address().http(), "GET", "/file", Map.of(), new byte[0]).body()).isEqualTo(content);
+        assertThat(RawHttpClient.send(slow.address().http(), "GET", "/file", Map.of(), new byte[0])
+                        .body())
+                .isEqualTo(content);
         // Every piece except the last (at most 64 KiB) is throttled before the download completes.
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(400));
     }
@@ -484,19 +620,32 @@ class FilesOverHttpIT {
     @Test
     void preflightAllowsAuthorizationAndPatch() throws IOException {
         String[] preflight = {
-            "Origin", "http://a.example", "Access-Control-Request-Method", "PATCH", "Access-Control-Request-Headers", "authorization"};
+            "Origin",
+            "http://a.example",
+            "Access-Control-Request-Method",
+            "PATCH",
+            "Access-Control-Request-Headers",
+            "authorization"
+        };
         RawResponse response = send("OPTIONS", "/.tus/.uploads/1", "", preflight);
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.headers())
-                .hasEntrySatisfying("access-control-allow-methods", methods -> assertThat(methods).contains("PATCH"))
-                .hasEntrySatisfying("access-control-allow-headers", headers -> assertThat(headers).contains("Authorization"));
+                .hasEntrySatisfying(
+                        "access-control-allow-methods",
+                        methods -> assertThat(methods).contains("PATCH"))
+                .hasEntrySatisfying(
+                        "access-control-allow-headers",
+                        headers -> assertThat(headers).contains("Authorization"));
     }
 
     @Test
     void tusConcatenationRejectsUploadsThatAreNotPartial() throws IOException {
-        String upload = send("POST", "/.tus/regular", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1").headers().get("location");
+        String upload = send("POST", "/.tus/regular", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1")
+                .headers()
+                .get("location");
 
-        RawResponse response = send("POST", "/.tus/joined", "", "Tus-Resumable", "1.0.0", "Upload-Concat", "final;" + upload);
+        RawResponse response =
+                send("POST", "/.tus/joined", "", "Tus-Resumable", "1.0.0", "Upload-Concat", "final;" + upload);
 
         assertThat(response.status()).isEqualTo(400);
         assertThat(response.text()).contains("is not a partial upload");
@@ -505,26 +654,46 @@ class FilesOverHttpIT {
     @Test
     void tusConcatenationRequiresATokenForEveryPart() throws Exception {
         String key = "0123456789abcdef0123456789abcdef";
-        Server secured = cluster.filer("secured", config -> config.withSecurity(
-                new SecuritySettings(TokenSettings.NONE, new TokenSettings(key, 60, "", 60), List.of())));
+        Server secured = cluster.filer(
+                "secured",
+                config -> config.withSecurity(
+                        new SecuritySettings(TokenSettings.NONE, new TokenSettings(key, 60, "", 60), List.of())));
         String address = secured.address().http();
         String alice = bearerToken(key, "/alice");
-        String part = RawHttpClient.send(address, "POST", "/.tus/alice/part",
-                Map.of("Tus-Resumable", "1.0.0", "Authorization", alice, "Upload-Concat", "partial", "Upload-Length", "0"), new byte[0])
-                .headers().get("location");
-        Map<String, String> headers = new LinkedHashMap<>(Map.of("Tus-Resumable", "1.0.0", "Upload-Concat", "final;" + part));
+        String part = RawHttpClient.send(
+                        address,
+                        "POST",
+                        "/.tus/alice/part",
+                        Map.of(
+                                "Tus-Resumable",
+                                "1.0.0",
+                                "Authorization",
+                                alice,
+                                "Upload-Concat",
+                                "partial",
+                                "Upload-Length",
+                                "0"),
+                        new byte[0])
+                .headers()
+                .get("location");
+        Map<String, String> headers =
+                new LinkedHashMap<>(Map.of("Tus-Resumable", "1.0.0", "Upload-Concat", "final;" + part));
 
         headers.put("Authorization", bearerToken(key, "/eve"));
-        assertThat(RawHttpClient.send(address, "POST", "/.tus/eve/file", headers, new byte[0]).status()).isEqualTo(401);
+        assertThat(RawHttpClient.send(address, "POST", "/.tus/eve/file", headers, new byte[0])
+                        .status())
+                .isEqualTo(401);
         headers.put("Authorization", alice);
-        assertThat(RawHttpClient.send(address, "POST", "/.tus/alice/file", headers, new byte[0]).status()).isEqualTo(201);
+        assertThat(RawHttpClient.send(address, "POST", "/.tus/alice/file", headers, new byte[0])
+                        .status())
+                .isEqualTo(201);
     }
 
     private static String bearerToken(String key, String allowedPrefix) throws GeneralSecurityException {
         Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
         String claims = "{\"allowed_prefixes\":[\"" + allowedPrefix + "\"]}";
-        String unsigned = base64.encodeToString("{\"alg\":\"HS256\",\"typ\":\"JWT\"}".getBytes(UTF_8))
-                + "." + base64.encodeToString(claims.getBytes(UTF_8));
+        String unsigned = base64.encodeToString("{\"alg\":\"HS256\",\"typ\":\"JWT\"}".getBytes(UTF_8)) + "."
+                + base64.encodeToString(claims.getBytes(UTF_8));
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(key.getBytes(UTF_8), "HmacSHA256"));
         return "Bearer " + unsigned + "." + base64.encodeToString(mac.doFinal(unsigned.getBytes(UTF_8)));

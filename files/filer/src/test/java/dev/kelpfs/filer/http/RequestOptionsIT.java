@@ -62,10 +62,17 @@ class RequestOptionsIT {
 
     private static CreateEntryResponse create(String name, UnaryOperator<Entry.Builder> what) {
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty())) {
-            Entry.Builder entry = Entry.newBuilder().setName(name)
-                    .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setCrtime(1_700_000_000).setMtime(1_700_000_000));
+            Entry.Builder entry = Entry.newBuilder()
+                    .setName(name)
+                    .setAttributes(FuseAttributes.newBuilder()
+                            .setFileMode(0644)
+                            .setCrtime(1_700_000_000)
+                            .setMtime(1_700_000_000));
             return SeaweedFilerGrpc.newBlockingStub(channels.to(filer.address()))
-                    .createEntry(CreateEntryRequest.newBuilder().setDirectory("/").setEntry(what.apply(entry)).build());
+                    .createEntry(CreateEntryRequest.newBuilder()
+                            .setDirectory("/")
+                            .setEntry(what.apply(entry))
+                            .build());
         }
     }
 
@@ -84,9 +91,13 @@ class RequestOptionsIT {
         create("old-target", entry -> entry);
         assertThat(send("PUT", "/old?ttl=1d", "new").status()).isEqualTo(201);
         assertThat(read("/old")).isEqualTo("new");
-        assertThat(send("POST", "/old-target?cp.from=/old&overwrite=true", "").status()).isEqualTo(204);
+        assertThat(send("POST", "/old-target?cp.from=/old&overwrite=true", "").status())
+                .isEqualTo(204);
         assertThat(read("/old-target")).isEqualTo("new");
-        create("without-time", entry -> entry.setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setTtlSec(3600)));
+        create(
+                "without-time",
+                entry -> entry.setAttributes(
+                        FuseAttributes.newBuilder().setFileMode(0644).setTtlSec(3600)));
         assertThat(send("GET", "/without-time", "").status()).isEqualTo(200);
         assertThat(send("PUT", "/long?ttl=137y", "x").status()).isEqualTo(400);
     }
@@ -96,7 +107,9 @@ class RequestOptionsIT {
     void ttlRulesSkipVersionedBuckets() throws IOException {
         String rules = "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/buckets/kept/\", \"ttl\": \"1h\"},"
                 + " {\"locationPrefix\": \"/buckets/usual/\", \"ttl\": \"1h\"}]}";
-        assertThat(send("POST", "/buckets/kept/", "", "Seaweed-X-Amz-Versioning", "Enabled").status()).isEqualTo(201);
+        assertThat(send("POST", "/buckets/kept/", "", "Seaweed-X-Amz-Versioning", "Enabled")
+                        .status())
+                .isEqualTo(201);
         assertThat(send("PUT", "/buckets/usual/old", "x").status()).isEqualTo(201);
         cluster.setRules(filer, rules);
         for (String path : List.of("/buckets/kept/new", "/buckets/usual/old", "/buckets/usual/new")) {
@@ -113,7 +126,9 @@ class RequestOptionsIT {
     void copiedDataTakesTtlOfEntry() throws IOException {
         assertThat(send("PUT", "/short?ttl=3m", "short").status()).isEqualTo(201);
         assertThat(send("PUT", "/kept", "kept").status()).isEqualTo(201);
-        assertThat(send("POST", "/kept?cp.from=/short&overwrite=true&dataOnly=true", "").status()).isEqualTo(204);
+        assertThat(send("POST", "/kept?cp.from=/short&overwrite=true&dataOnly=true", "")
+                        .status())
+                .isEqualTo(204);
         String entry = read("/kept?metadata=true");
         assertThat(entry).contains("\"TtlSec\":0,");
         String volume = entry.replaceAll("(?s).*\"file_id\":\"(\\d+),.*", "$1");
@@ -122,13 +137,19 @@ class RequestOptionsIT {
 
     @Test
     void preconditionsApplyToAllMutations() throws IOException {
-        for (String name : List.of("/c", "/d")) assertThat(send("PUT", name, name).status()).isEqualTo(201);
+        for (String name : List.of("/c", "/d"))
+            assertThat(send("PUT", name, name).status()).isEqualTo(201);
         String[] another = {"If-Match", "\"another\""};
         assertThat(send("DELETE", "/c", "", another).status()).isEqualTo(412);
-        assertThat(send("PUT", "/c?tagging", "", "If-Match", "\"another\"", "Seaweed-A", "1").status()).isEqualTo(412);
+        assertThat(send("PUT", "/c?tagging", "", "If-Match", "\"another\"", "Seaweed-A", "1")
+                        .status())
+                .isEqualTo(412);
         assertThat(send("DELETE", "/c?tagging", "", another).status()).isEqualTo(412);
         for (String from : List.of("mv.from", "cp.from")) {
-            assertThat(send("POST", "/c?overwrite=true&" + from + "=/d", "", "If-None-Match", "*").status()).as(from).isEqualTo(412);
+            assertThat(send("POST", "/c?overwrite=true&" + from + "=/d", "", "If-None-Match", "*")
+                            .status())
+                    .as(from)
+                    .isEqualTo(412);
         }
         assertThat(send("POST", "/c?mv.from=/d&overwrite=false", "").status()).isEqualTo(409);
         assertThat(send("PUT", "/c?overwrite=false", "x").status()).isEqualTo(409);
@@ -142,16 +163,34 @@ class RequestOptionsIT {
     void rejectsIneffectiveOptions() throws IOException {
         assertThat(send("PUT", "/p/f", "whole", "Seaweed-A", "1").status()).isEqualTo(201);
         for (String wrong : List.of(
-                "PUT /p/f?TTL=1d", "PUT /p/f?data_center=a", "PUT /p/f?ttl=1d&ttl=2d", "PUT /p/f?op=Append", "PUT /p/f?op=truncate",
-                "PUT /p/f?saveInside=yes", "PUT /p/f?maxMB=-1", "PUT /p/f?op=append&ttl=1d", "PUT /p/f?op=append&mode=600",
-                "PUT /p/f?dataOnly=true", "PUT /p/f?tagging", "POST /p/g?cp.from=/p/f&ttl=1d", "POST /p/g?cp.from=/p/f&overwrite=maybe",
-                "POST /p/g?mv.from=/p/f&collection=a", "POST /p/g?mv.from=/p/f&cp.from=/p/f", "POST /p/d/?ttl=1d",
-                "DELETE /p?Recursive=true", "DELETE /p?recursive=yes", "DELETE /p/f?skipChunkDeletion=yes")) {
-            RawResponse response = send(wrong.substring(0, wrong.indexOf(' ')), wrong.substring(wrong.indexOf(' ') + 1), "");
+                "PUT /p/f?TTL=1d",
+                "PUT /p/f?data_center=a",
+                "PUT /p/f?ttl=1d&ttl=2d",
+                "PUT /p/f?op=Append",
+                "PUT /p/f?op=truncate",
+                "PUT /p/f?saveInside=yes",
+                "PUT /p/f?maxMB=-1",
+                "PUT /p/f?op=append&ttl=1d",
+                "PUT /p/f?op=append&mode=600",
+                "PUT /p/f?dataOnly=true",
+                "PUT /p/f?tagging",
+                "POST /p/g?cp.from=/p/f&ttl=1d",
+                "POST /p/g?cp.from=/p/f&overwrite=maybe",
+                "POST /p/g?mv.from=/p/f&collection=a",
+                "POST /p/g?mv.from=/p/f&cp.from=/p/f",
+                "POST /p/d/?ttl=1d",
+                "DELETE /p?Recursive=true",
+                "DELETE /p?recursive=yes",
+                "DELETE /p/f?skipChunkDeletion=yes")) {
+            RawResponse response =
+                    send(wrong.substring(0, wrong.indexOf(' ')), wrong.substring(wrong.indexOf(' ') + 1), "");
             assertThat(response.status()).as("%s: %s", wrong, response.text()).isEqualTo(400);
         }
-        assertThat(send("PUT", "/p/f", "rest", "Content-Range", "bytes 5-8/9").text()).contains("?offset=");
-        assertThat(send("PUT", "/p/f?op=append", "rest", "Content-Encoding", "gzip").status()).isEqualTo(400);
+        assertThat(send("PUT", "/p/f", "rest", "Content-Range", "bytes 5-8/9").text())
+                .contains("?offset=");
+        assertThat(send("PUT", "/p/f?op=append", "rest", "Content-Encoding", "gzip")
+                        .status())
+                .isEqualTo(400);
         String field = "--m\r\nContent-Disposition: form-data; name=\"ttl\"\r\n\r\n1d\r\n"
                 + "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"f\"\r\n\r\nA\r\n--m--\r\n";
         assertThat(send("POST", "/p/f", field, "Content-Type", FORM).text()).contains("?ttl=");
@@ -170,7 +209,8 @@ class RequestOptionsIT {
         assertThat(send("PUT", "/both/inner", "inner").status()).isEqualTo(201);
         assertThat(read("/both") + read("/both/inner")).isEqualTo("outerinner");
         assertThat(read("/both/")).contains("inner</a>");
-        assertThat(send("GET", "/both", "", "Accept", "application/json").text()).contains("\"/both/inner\"");
+        assertThat(send("GET", "/both", "", "Accept", "application/json").text())
+                .contains("\"/both/inner\"");
     }
 
     @Test
@@ -181,41 +221,58 @@ class RequestOptionsIT {
         String twice = file.formatted("x/same", "A") + file.formatted("y/same", "B") + "--m--\r\n";
         assertThat(send("POST", "/forms/", twice, "Content-Type", FORM).text()).contains("two files named same");
         assertThat(read("/forms/same")).isEqualTo("A");
-        assertThat(send("PUT", "/plain.gz", "plain", "Content-Encoding", "gzip").status()).isEqualTo(400);
+        assertThat(send("PUT", "/plain.gz", "plain", "Content-Encoding", "gzip").status())
+                .isEqualTo(400);
         assertThat(send("GET", "/plain.gz", "").status()).isEqualTo(404);
-        assertThat(send("PUT", "/empty.gz", "", "Content-Encoding", "gzip").status()).isEqualTo(201);
+        assertThat(send("PUT", "/empty.gz", "", "Content-Encoding", "gzip").status())
+                .isEqualTo(201);
     }
 
     /** Regression test: S3 kept serving the latest version, so data written around the gateway was never visible. */
     @Test
     void rejectsDirectChangesToVersionedObjects() throws IOException {
-        create("buckets/versioned", entry -> entry.setIsDirectory(true)
-                .setAttributes(entry.getAttributes().toBuilder().setFileMode(EntryMode.DIRECTORY | 0755))
-                .putExtended("Seaweed-X-Amz-Versioning", ByteString.copyFromUtf8("Enabled")));
-        assertThat(send("POST", "/buckets/versioned/object.versions/", "").status()).isEqualTo(201);
+        create(
+                "buckets/versioned",
+                entry -> entry.setIsDirectory(true)
+                        .setAttributes(entry.getAttributes().toBuilder().setFileMode(EntryMode.DIRECTORY | 0755))
+                        .putExtended("Seaweed-X-Amz-Versioning", ByteString.copyFromUtf8("Enabled")));
+        assertThat(send("POST", "/buckets/versioned/object.versions/", "").status())
+                .isEqualTo(201);
         assertThat(send("PUT", "/buckets/versioned/other", "x").status()).isEqualTo(201);
-        for (String bypass : List.of("PUT ", "DELETE ", "POST ?cp.from=/buckets/versioned/other", "POST ?mv.from=/buckets/versioned/other")) {
+        for (String bypass : List.of(
+                "PUT ",
+                "DELETE ",
+                "POST ?cp.from=/buckets/versioned/other",
+                "POST ?mv.from=/buckets/versioned/other")) {
             String target = bypass.replaceFirst("\\w+ ", "/buckets/versioned/object");
             RawResponse response = send(bypass.substring(0, bypass.indexOf(' ')), target, "");
             assertThat(response.status()).as("%s: %s", bypass, response.text()).isEqualTo(409);
         }
         for (String form : List.of("do=delete&name=object", "do=rename&name=other&to=object")) {
             String type = "application/x-www-form-urlencoded";
-            assertThat(send("POST", "/buckets/versioned/?page", form, "Content-Type", type).status()).as(form).isEqualTo(409);
+            assertThat(send("POST", "/buckets/versioned/?page", form, "Content-Type", type)
+                            .status())
+                    .as(form)
+                    .isEqualTo(409);
         }
         assertThat(send("GET", "/buckets/versioned/object", "").status()).isEqualTo(404);
         ByteString latest = ByteString.copyFromUtf8("v_1");
-        create("buckets/versioned/object.versions", entry -> entry.setIsDirectory(true)
-                .setAttributes(entry.getAttributes().toBuilder().setFileMode(EntryMode.DIRECTORY | 0755))
-                .putExtended("Seaweed-X-Amz-Latest-Version-File-Name", latest));
-        assertThat(send("PUT", "/buckets/versioned/object.versions/v_1", "the latest").status()).isEqualTo(201);
+        create(
+                "buckets/versioned/object.versions",
+                entry -> entry.setIsDirectory(true)
+                        .setAttributes(entry.getAttributes().toBuilder().setFileMode(EntryMode.DIRECTORY | 0755))
+                        .putExtended("Seaweed-X-Amz-Latest-Version-File-Name", latest));
+        assertThat(send("PUT", "/buckets/versioned/object.versions/v_1", "the latest")
+                        .status())
+                .isEqualTo(201);
         assertThat(read("/buckets/versioned/object")).isEqualTo("the latest");
         assertThat(read("/buckets/versioned/other")).isEqualTo("x");
     }
 
     @Test
     void alwaysCreatesParentDirectory() throws IOException {
-        assertThat(send("PUT", "/nowhere/f?skipCheckParentDir=true", "x").status()).isEqualTo(201);
+        assertThat(send("PUT", "/nowhere/f?skipCheckParentDir=true", "x").status())
+                .isEqualTo(201);
         assertThat(read("/nowhere/f")).isEqualTo("x");
         assertThat(send("GET", "/nowhere", "").status()).isEqualTo(200);
     }
@@ -223,8 +280,13 @@ class RequestOptionsIT {
     /** Without its remote content, a modified or copied file would start with zeros. */
     @Test
     void remoteOnlyFileIsNotModifiedWithoutContent() throws IOException {
-        create("remote", entry -> entry.setRemoteEntry(
-                RemoteEntry.newBuilder().setStorageName("gone").setRemoteSize(100).setRemoteETag("e").setRemoteMtime(1_700_000_000)));
+        create(
+                "remote",
+                entry -> entry.setRemoteEntry(RemoteEntry.newBuilder()
+                        .setStorageName("gone")
+                        .setRemoteSize(100)
+                        .setRemoteETag("e")
+                        .setRemoteMtime(1_700_000_000)));
         assertThat(send("PUT", "/remote?op=append", "end").status()).isEqualTo(500);
         assertThat(send("PUT", "/remote?offset=5", "part").status()).isEqualTo(500);
         assertThat(send("POST", "/copy-of-remote?cp.from=/remote", "").status()).isEqualTo(500);
@@ -234,7 +296,10 @@ class RequestOptionsIT {
 
     @Test
     void rejectsChunkWithInvalidFileId() throws IOException {
-        CreateEntryResponse rejected = create("no-data", entry -> entry.addChunks(FileChunk.newBuilder().setFileId("nonsense").setSize(5)));
+        CreateEntryResponse rejected = create(
+                "no-data",
+                entry -> entry.addChunks(
+                        FileChunk.newBuilder().setFileId("nonsense").setSize(5)));
         assertThat(rejected.getError()).contains("nonsense", "3,01637037d6");
         assertThat(send("GET", "/no-data", "").status()).isEqualTo(404);
     }
@@ -247,20 +312,30 @@ class RequestOptionsIT {
     void fileInBucketsDirectoryIsNotBucket() throws IOException {
         assertThat(send("PUT", "/buckets/README.txt", "about").status()).isEqualTo(201);
         assertThat(read("/buckets/README.txt")).isEqualTo("about");
-        assertThat(send("POST", "/buckets/NOTES?mv.from=/buckets/README.txt", "").status()).isEqualTo(204);
+        assertThat(send("POST", "/buckets/NOTES?mv.from=/buckets/README.txt", "")
+                        .status())
+                .isEqualTo(204);
         assertThat(read("/buckets/NOTES")).isEqualTo("about");
-        assertThat(send("PUT", "/buckets/NOTES/f", "x").status()).as("a file under it would turn it into a bucket").isEqualTo(400);
+        assertThat(send("PUT", "/buckets/NOTES/f", "x").status())
+                .as("a file under it would turn it into a bucket")
+                .isEqualTo(400);
         assertThat(send("POST", "/plain/", "").status()).isEqualTo(201);
         assertThat(send("POST", "/buckets/plain?mv.from=/plain", "").status()).isEqualTo(400);
         try (Stream<Path> volumes = Files.list(directory.resolve("data"))) {
-            assertThat(volumes.map(Path::toString)).noneMatch(name -> name.contains("README") || name.contains("NOTES"));
+            assertThat(volumes.map(Path::toString))
+                    .noneMatch(name -> name.contains("README") || name.contains("NOTES"));
         }
         assertThat(send("PUT", "/buckets/photos/f", "x").status()).isEqualTo(201);
         assertThat(collectionFor("/buckets/photos/g")).isEqualTo("photos");
-        assertThat(collectionFor("/buckets/photos")).as("the target directory, as filer.copy sends it").isEqualTo("photos");
-        assertThat(collectionFor("/buckets/letters/")).as("a bucket that does not exist yet").isEqualTo("letters");
+        assertThat(collectionFor("/buckets/photos"))
+                .as("the target directory, as filer.copy sends it")
+                .isEqualTo("photos");
+        assertThat(collectionFor("/buckets/letters/"))
+                .as("a bucket that does not exist yet")
+                .isEqualTo("letters");
         assertThat(collectionFor("/buckets/README.txt")).isEmpty();
-        assertThat(collectionFor("seaweedfs://localhost:8888/buckets/photos/h")).as("as sent by the SeaweedFS Hadoop client")
+        assertThat(collectionFor("seaweedfs://localhost:8888/buckets/photos/h"))
+                .as("as sent by the SeaweedFS Hadoop client")
                 .isEqualTo("photos");
     }
 
@@ -280,14 +355,19 @@ class RequestOptionsIT {
         String form = "--m\r\nContent-Disposition: form-data; name=\"f\"; filename=\"f\"\r\n\r\nA\r\n--m--\r\n";
         assertThat(send("PUT", "/buckets/Fresh/f", "x").text()).contains("Fresh", "lowercase letters");
         for (RawResponse rejected : List.of(
-                send("PUT", "/buckets/Fresh/f", "x"), send("POST", "/buckets/Fresh/", form, "Content-Type", FORM),
+                send("PUT", "/buckets/Fresh/f", "x"),
+                send("POST", "/buckets/Fresh/", form, "Content-Type", FORM),
                 send("POST", "/buckets/Fresh/f?cp.from=/source", ""),
                 send("POST", "/.tus/buckets/Fresh/f", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1"))) {
             assertThat(rejected.status()).as(rejected.text()).isEqualTo(400);
         }
         try (RpcChannels channels = new RpcChannels(cluster.rpc(), Optional.empty())) {
             assertThat(SeaweedFilerGrpc.newBlockingStub(channels.to(filer.address()))
-                    .assignVolume(AssignVolumeRequest.newBuilder().setPath("/buckets/Fresh/f").build()).getError()).contains("Fresh");
+                            .assignVolume(AssignVolumeRequest.newBuilder()
+                                    .setPath("/buckets/Fresh/f")
+                                    .build())
+                            .getError())
+                    .contains("Fresh");
         }
         try (Stream<Path> volumes = Files.list(directory.resolve("data"))) {
             assertThat(volumes.map(Path::toString)).noneMatch(name -> name.contains("Fresh"));
@@ -297,11 +377,30 @@ class RequestOptionsIT {
     /** The headers of a resumable upload are stored with the file. */
     @Test
     void resumableUploadKeepsHeaders() throws IOException {
-        String[] create = {"Tus-Resumable", "1.0.0", "Upload-Length", "1", "Content-Type", TusHeaders.CONTENT_TYPE, "Seaweed-Owner", "me"};
+        String[] create = {
+            "Tus-Resumable",
+            "1.0.0",
+            "Upload-Length",
+            "1",
+            "Content-Type",
+            TusHeaders.CONTENT_TYPE,
+            "Seaweed-Owner",
+            "me"
+        };
         assertThat(send("POST", "/.tus/resumed", "x", create).status()).isEqualTo(201);
         assertThat(send("GET", "/resumed", "").headers()).containsEntry("seaweed-owner", "me");
         assertThat(send("POST", "/.tus/resumed?ttl=1d", "x", create).status()).isEqualTo(400);
-        assertThat(send("POST", "/.tus/resumed", "x", "Tus-Resumable", "1.0.0", "Upload-Length", "1", "If-None-Match", "*").status())
+        assertThat(send(
+                                "POST",
+                                "/.tus/resumed",
+                                "x",
+                                "Tus-Resumable",
+                                "1.0.0",
+                                "Upload-Length",
+                                "1",
+                                "If-None-Match",
+                                "*")
+                        .status())
                 .isEqualTo(400);
     }
 }

@@ -58,10 +58,17 @@ class MultiFilerIT {
                 assertThat(read(two, "/before")).isEqualTo("copied first");
                 store(one, "/a/first", "one");
                 store(two, "/b/second", "two");
-                Await.until("both files are on both filers", TIMEOUT, () -> two.find("/a/first").isPresent() && one.find("/b/second").isPresent());
+                Await.until(
+                        "both files are on both filers",
+                        TIMEOUT,
+                        () -> two.find("/a/first").isPresent()
+                                && one.find("/b/second").isPresent());
                 assertThat(read(two, "/a/first")).isEqualTo("one");
                 one.rename("/a", "/c");
-                Await.until("the directory is renamed", TIMEOUT, () -> two.find("/c/first").isPresent() && two.find("/a").isEmpty());
+                Await.until(
+                        "the directory is renamed",
+                        TIMEOUT,
+                        () -> two.find("/c/first").isPresent() && two.find("/a").isEmpty());
                 assertThat(read(two, "/c/first")).isEqualTo("one");
             }
         }
@@ -72,25 +79,32 @@ class MultiFilerIT {
     void evictedFilerCannotRejoinWithStaleMetadata() throws Exception {
         Server stays = member("stays", "forgetting");
         Server leaves = member("leaves", "forgetting");
-        try (FilerClient one = client(stays); FilerClient two = client(leaves)) {
+        try (FilerClient one = client(stays);
+                FilerClient two = client(leaves)) {
             store(two, "/file", "known to both");
-            Await.until("the file is replicated", TIMEOUT, () -> one.find("/file").isPresent());
+            Await.until(
+                    "the file is replicated", TIMEOUT, () -> one.find("/file").isPresent());
         }
         leaves.close();
         try (RpcChannels channels = new RpcChannels(cluster.rpc())) {
-            ForgetFilerRequest request = ForgetFilerRequest.newBuilder().setFiler(leaves.address().http()).build();
-            FilerReplicationGrpc.FilerReplicationBlockingStub filer = FilerReplicationGrpc.newBlockingStub(channels.to(stays.address()));
+            ForgetFilerRequest request = ForgetFilerRequest.newBuilder()
+                    .setFiler(leaves.address().http())
+                    .build();
+            FilerReplicationGrpc.FilerReplicationBlockingStub filer =
+                    FilerReplicationGrpc.newBlockingStub(channels.to(stays.address()));
             Await.until("the filer is evicted", TIMEOUT, () -> tryEvict(filer, request));
         }
         assertThatThrownBy(() -> member("leaves", "forgetting"))
-                .isInstanceOf(IOException.class).hasMessageContaining("Move its store aside");
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("Move its store aside");
         try (FilerClient fresh = client(member("anew", "forgetting"))) {
             assertThat(read(fresh, "/file")).isEqualTo("known to both");
         }
     }
 
     /** Tries to evict a filer. The request is rejected while that filer still appears to be alive. */
-    private static boolean tryEvict(FilerReplicationGrpc.FilerReplicationBlockingStub filer, ForgetFilerRequest request) {
+    private static boolean tryEvict(
+            FilerReplicationGrpc.FilerReplicationBlockingStub filer, ForgetFilerRequest request) {
         try {
             filer.forget(request);
             return true;
@@ -104,27 +118,43 @@ class MultiFilerIT {
     void backupStoreFollowsMetadata() throws Exception {
         Server server = member("saved", "saving");
         StoreMigration.Target second = new StoreMigration.Target(directory.resolve("second"), Optional.empty());
-        try (FilerClient filer = client(server); RpcChannels channels = new RpcChannels(cluster.rpc())) {
+        try (FilerClient filer = client(server);
+                RpcChannels channels = new RpcChannels(cluster.rpc())) {
             for (int i = 0; i < FILE_COUNT; i++) store(filer, "/before/" + i, "there at the start");
             try (StoreMigration backup = copyOf(server, second, channels)) {
                 backup.copy().follow();
-                Await.until("the initial copy is complete", TIMEOUT, () -> backup.copy().status().getBehindMillis() >= 0);
+                Await.until(
+                        "the initial copy is complete",
+                        TIMEOUT,
+                        () -> backup.copy().status().getBehindMillis() >= 0);
                 store(filer, "/d/later", "changed since");
                 filer.rename("/before", "/d/after");
-                Await.until("the changes are replicated", TIMEOUT, () -> backup.copy().compare().different().isEmpty());
+                Await.until(
+                        "the changes are replicated",
+                        TIMEOUT,
+                        () -> backup.copy().compare().different().isEmpty());
             }
             store(filer, "/d/away", "changed while the backup was stopped");
             try (StoreMigration backup = copyOf(server, second, channels)) {
                 backup.copy().follow();
-                Await.until("the last change is replicated", TIMEOUT, () -> backup.copy().compare().different().isEmpty());
-                assertThat(backup.copy().applied()).as("changes applied by the second run, which must be incremental").isLessThan(FILE_COUNT);
+                Await.until(
+                        "the last change is replicated",
+                        TIMEOUT,
+                        () -> backup.copy().compare().different().isEmpty());
+                assertThat(backup.copy().applied())
+                        .as("changes applied by the second run, which must be incremental")
+                        .isLessThan(FILE_COUNT);
             }
         }
     }
 
-    private static StoreMigration copyOf(Server server, StoreMigration.Target target, RpcChannels channels) throws IOException {
-        return StoreMigration.open(server.address(), target, new StoreMigration.Environment(
-                RealDisk.create(), InstantSource.system(), Ticker.system(), new SecureRandom(), channels));
+    private static StoreMigration copyOf(Server server, StoreMigration.Target target, RpcChannels channels)
+            throws IOException {
+        return StoreMigration.open(
+                server.address(),
+                target,
+                new StoreMigration.Environment(
+                        RealDisk.create(), InstantSource.system(), Ticker.system(), new SecureRandom(), channels));
     }
 
     /** The old filer serves throughout, and the new one resumes where the copy ended. */
@@ -140,12 +170,17 @@ class MultiFilerIT {
                 store(old, "/d1/during", "changed while it compares");
                 MetadataCopy.Comparison found = migration.copy().compare();
                 assertThat(found.different()).isEmpty();
-                assertThat(found.directories()).as("the root and three subdirectories").isEqualTo(4);
+                assertThat(found.directories())
+                        .as("the root and three subdirectories")
+                        .isEqualTo(4);
             }
             store(old, "/d1/after", "changed before the new filer starts");
             try (FilerClient next = client(member("new", "moving"))) {
                 assertThat(read(next, "/d2/29")).isEqualTo("file 29");
-                Await.until("the last change is replicated", TIMEOUT, () -> next.find("/d1/after").isPresent());
+                Await.until(
+                        "the last change is replicated",
+                        TIMEOUT,
+                        () -> next.find("/d1/after").isPresent());
             }
         }
     }

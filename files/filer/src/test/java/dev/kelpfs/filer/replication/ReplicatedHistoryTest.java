@@ -3,11 +3,11 @@ package dev.kelpfs.filer.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.FileId;
-import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.DeleteOptions;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.WriteOptions;
+import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.SeededRounds;
 import dev.kelpfs.wire.filer.Entry;
@@ -50,9 +50,11 @@ class ReplicatedHistoryTest {
         private final List<SimulatedFiler> filers = new ArrayList<>();
         /** Files that are not changed concurrently, mapped to their data. */
         private final Map<EntryPath, FileId> stored = new HashMap<>();
+
         private final Map<EntryPath, FileId> deleted = new HashMap<>();
         /** Data of aborted uploads, mapped to the filer that received the upload. */
         private final Map<FileId, SimulatedFiler> orphans = new HashMap<>();
+
         private final List<String> trace = new ArrayList<>();
         private int chunks;
 
@@ -80,12 +82,21 @@ class ReplicatedHistoryTest {
                 for (SimulatedFiler filer : filers) followAll(filer);
                 for (SimulatedFiler filer : filers) deleteData(filer);
             }
-            for (SimulatedFiler filer : filers) assertThat(filer.digests()).as(describe()).isEqualTo(filers.getFirst().digests());
+            for (SimulatedFiler filer : filers)
+                assertThat(filer.digests())
+                        .as(describe())
+                        .isEqualTo(filers.getFirst().digests());
             Map<EntryPath, List<FileId>> files = filers.getFirst().files();
             stored.forEach((path, data) -> assertThat(files).as(describe()).containsEntry(path, List.of(data)));
-            assertThat(files.keySet().stream().filter(deleted::containsKey)).as("deleted files, " + describe()).isEmpty();
-            assertThat(volumes.stream().filter(deleted::containsValue)).as("data of deleted files, " + describe()).isEmpty();
-            assertThat(volumes.stream().filter(orphans::containsKey)).as("data of aborted uploads, " + describe()).isEmpty();
+            assertThat(files.keySet().stream().filter(deleted::containsKey))
+                    .as("deleted files, " + describe())
+                    .isEmpty();
+            assertThat(volumes.stream().filter(deleted::containsValue))
+                    .as("data of deleted files, " + describe())
+                    .isEmpty();
+            assertThat(volumes.stream().filter(orphans::containsKey))
+                    .as("data of aborted uploads, " + describe())
+                    .isEmpty();
             filers.forEach(SimulatedFiler::close);
         }
 
@@ -127,15 +138,17 @@ class ReplicatedHistoryTest {
         }
 
         private void followAll(SimulatedFiler filer) throws Exception {
-            for (SimulatedFiler other : filers) if (other != filer) filer.follow(other, Integer.MAX_VALUE, () -> { });
+            for (SimulatedFiler other : filers) if (other != filer) filer.follow(other, Integer.MAX_VALUE, () -> {});
         }
 
         private void deleteData(SimulatedFiler filer) throws Exception {
             logStep(filer, "deletes data");
             filer.deleteData();
             for (SimulatedFiler each : filers) {
-                each.files().forEach((path, data) -> assertThat(volumes).as(path + " at " + filers.indexOf(each) + ", " + describe())
-                        .containsAll(data));
+                each.files()
+                        .forEach((path, data) -> assertThat(volumes)
+                                .as(path + " at " + filers.indexOf(each) + ", " + describe())
+                                .containsAll(data));
             }
         }
 
@@ -145,7 +158,8 @@ class ReplicatedHistoryTest {
             // Changes that were not replicated to another filer are lost.
             for (EntryPath path : List.copyOf(stored.keySet())) {
                 boolean isReplicated = false;
-                for (SimulatedFiler other : filers) isReplicated |= other != filer && other.namespace.find(path).isPresent();
+                for (SimulatedFiler other : filers)
+                    isReplicated |= other != filer && other.namespace.find(path).isPresent();
                 if (!isReplicated) stored.remove(path);
             }
             orphans.values().removeIf(filer::equals);
@@ -211,13 +225,16 @@ class ReplicatedHistoryTest {
         }
 
         private Entry file(FileId data) {
-            return Entry.newBuilder().addChunks(FileChunk.newBuilder().setFileId(data.toString()).setSize(1))
-                    .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setMtime(random.nextInt(1, 1000))).build();
+            return Entry.newBuilder()
+                    .addChunks(FileChunk.newBuilder().setFileId(data.toString()).setSize(1))
+                    .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setMtime(random.nextInt(1, 1000)))
+                    .build();
         }
 
         private EntryPath path() {
             EntryPath path = EntryPath.ROOT;
-            for (int depth = random.nextInt(1, 4); depth > 0; depth--) path = path.child(NAMES.get(random.nextInt(NAMES.size())));
+            for (int depth = random.nextInt(1, 4); depth > 0; depth--)
+                path = path.child(NAMES.get(random.nextInt(NAMES.size())));
             return path;
         }
     }

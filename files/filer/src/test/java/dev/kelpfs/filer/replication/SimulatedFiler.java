@@ -3,22 +3,22 @@ package dev.kelpfs.filer.replication;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.namespace.changelog.LogPosition;
-import dev.kelpfs.namespace.changelog.StoreTransaction;
+import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.data.KnownFilers;
 import dev.kelpfs.filesystem.data.SimulatedDeletions;
-import dev.kelpfs.entry.ChunkIds;
-import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.SteppedThreads;
 import dev.kelpfs.namespace.TreeVisitor;
+import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.LogPosition;
+import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.JournalRecord;
 import dev.kelpfs.namespace.store.MemoryStore;
-import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.DirectoryDigest;
@@ -86,8 +86,13 @@ final class SimulatedFiler implements AutoCloseable {
     private void open() throws IOException {
         log = ChangeLog.open(store, () -> Instant.ofEpochMilli(clockMillis.incrementAndGet() + skewMillis), random);
         moves = new SteppedThreads(random);
-        namespace = Namespace.open(store, log, () -> Instant.ofEpochMilli(clockMillis.get()), new BucketPaths(EntryPath.parse("/buckets")),
-                () -> PathRules.NONE, moves);
+        namespace = Namespace.open(
+                store,
+                log,
+                () -> Instant.ofEpochMilli(clockMillis.get()),
+                new BucketPaths(EntryPath.parse("/buckets")),
+                () -> PathRules.NONE,
+                moves);
         Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clockMillis.get());
         others = KnownFilers.open(store, log, ticker, true);
         deletions = new SimulatedDeletions(store, namespace, log, others, ticker, volumes);
@@ -147,8 +152,11 @@ final class SimulatedFiler implements AutoCloseable {
     void follow(SimulatedFiler other, int messages, ConcurrentAction meanwhile) throws IOException, NamespaceException {
         ByteString key = PeerFollower.positionKey(other.log.signature());
         LogPosition since = PeerFollower.position(store, other.log.signature());
-        FollowRequest request = FollowRequest.newBuilder().setSignature(log.signature())
-                .setSinceNs(since.nanos()).setStart(since.start()).build();
+        FollowRequest request = FollowRequest.newBuilder()
+                .setSignature(log.signature())
+                .setSinceNs(since.nanos())
+                .setStart(since.start())
+                .build();
         log.recordVersions();
         others.add(other.log.signature(), "filer " + other.log.signature());
         // Each clock read advances time past any timeout that a stream uses.
@@ -156,13 +164,17 @@ final class SimulatedFiler implements AutoCloseable {
         Ticker ticker = () -> TimeUnit.SECONDS.toNanos(seconds.addAndGet(100));
         List<PathStates> sent = new ArrayList<>();
         try {
-            new StateStream(new StateStream.Source(other.namespace, other.log, other.store, other.others, ticker), request, message -> {
-                sent.add(message);
-                if (message.getComplete() || sent.size() == messages) throw new StopStream();
-                meanwhile.run();
-                // A stream cannot complete until the renames have finished.
-                if (message.getStatesCount() == 0 || random.nextBoolean()) other.finishMoves();
-            }).run(() -> false);
+            new StateStream(
+                            new StateStream.Source(other.namespace, other.log, other.store, other.others, ticker),
+                            request,
+                            message -> {
+                                sent.add(message);
+                                if (message.getComplete() || sent.size() == messages) throw new StopStream();
+                                meanwhile.run();
+                                // A stream cannot complete until the renames have finished.
+                                if (message.getStatesCount() == 0 || random.nextBoolean()) other.finishMoves();
+                            })
+                    .run(() -> false);
         } catch (StopStream stopped) {
             ReceivedStates states = new ReceivedStates(namespace, others, () -> new SteppedThreads(random));
             List<EntryPath> changed = new ArrayList<>();
@@ -171,7 +183,8 @@ final class SimulatedFiler implements AutoCloseable {
                 finishMoves(changed);
                 long position = states.apply(message);
                 if (message.getComplete() || message.getPassedMark()) {
-                    others.confirm(other.log.signature(), new LogPosition(message.getAppliedNs(), message.getAppliedStart()));
+                    others.confirm(
+                            other.log.signature(), new LogPosition(message.getAppliedNs(), message.getAppliedStart()));
                 }
                 if (position == 0) continue;
                 StoreTransaction change = log.begin();

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.filesystem.data.KnownFilers;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.data.KnownFilers;
 import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.WriteOptions;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.MemoryStore;
 import dev.kelpfs.wire.filer.Entry;
@@ -34,7 +34,7 @@ class StateStreamTest {
 
     /** Runs a hook whenever a stream is about to check for more changes. */
     private static final class BusyStore extends MemoryStore {
-        private Runnable hook = () -> { };
+        private Runnable hook = () -> {};
 
         @Override
         public Optional<ByteString> value(ByteString key) {
@@ -51,7 +51,8 @@ class StateStreamTest {
     @BeforeEach
     void open() throws IOException {
         log = ChangeLog.open(store, InstantSource.system(), new Random(1));
-        namespace = Namespace.open(store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
+        namespace = Namespace.open(
+                store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
     }
 
     @AfterEach
@@ -68,7 +69,10 @@ class StateStreamTest {
         assertThat(sent).noneMatch(PathStates::getComplete);
         assertThat(sent.getFirst().getCaughtUp()).as("during the initial copy").isFalse();
         assertThat(sent.getLast().getCaughtUp()).isTrue();
-        assertThat(sent).as("otherwise data would never be deleted").filteredOn(PathStates::getPassedMark).hasSizeGreaterThan(1);
+        assertThat(sent)
+                .as("otherwise data would never be deleted")
+                .filteredOn(PathStates::getPassedMark)
+                .hasSizeGreaterThan(1);
     }
 
     /** A client that copies the metadata times out on a long silence, and scanning a month of events is slow. */
@@ -82,8 +86,10 @@ class StateStreamTest {
 
     private void follow(BooleanSupplier isDone) throws Exception {
         KnownFilers others = KnownFilers.open(store, log, Ticker.system(), true);
-        FollowRequest request = FollowRequest.newBuilder().setSignature(FOLLOWER).build();
-        new StateStream(new StateStream.Source(namespace, log, store, others, Ticker.system()), request, sent::add).run(isDone);
+        FollowRequest request =
+                FollowRequest.newBuilder().setSignature(FOLLOWER).build();
+        new StateStream(new StateStream.Source(namespace, log, store, others, Ticker.system()), request, sent::add)
+                .run(isDone);
     }
 
     private void create(String path) {

@@ -66,26 +66,62 @@ class ContentWriteTest {
         ChunkWriter writer = new ChunkWriter(chunks, memory, Runnable::run, new SecureRandom());
         MemoryStore store = new MemoryStore();
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
-        PathPlacement placement = new PathPlacement(() -> PathRules.NONE, path -> Optional.empty(), DefaultPlacement.NONE);
+        PathPlacement placement =
+                new PathPlacement(() -> PathRules.NONE, path -> Optional.empty(), DefaultPlacement.NONE);
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch done = new CountDownLatch(1);
-        FutureTask<?> other = new FutureTask<>(() -> writer.write(blockingStream(started, done), WritePlan.of(Placement.DEFAULT, 1)));
+        FutureTask<?> other =
+                new FutureTask<>(() -> writer.write(blockingStream(started, done), WritePlan.of(Placement.DEFAULT, 1)));
         Thread.ofVirtual().start(other);
-        try (KelpClient unusedClient = KelpClient.connect(ClientOptions.of(List.of(ServerAddress.parse("localhost:1"))));
+        try (KelpClient unusedClient =
+                        KelpClient.connect(ClientOptions.of(List.of(ServerAddress.parse("localhost:1"))));
                 Namespace namespace = Namespace.open(
-                        store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
+                        store,
+                        log,
+                        InstantSource.system(),
+                        new BucketPaths(EntryPath.parse("/buckets")),
+                        () -> PathRules.NONE)) {
             FilerService.Parts parts = new FilerService.Parts(
-                    store, log, namespace, new ManifestWriter(namespace, writer, placement, false), null, unusedClient, () -> PathRules.NONE, null,
-                    DefaultPlacement.NONE, 1, GetFilerConfigurationResponse.getDefaultInstance(), () -> "", InstantSource.system(),
-                    Ticker.system(), Runnable::run, () -> false);
-            EntriesService service = new EntriesService(parts, new FileWriter(
-                    writer, namespace, placement, new FileWriter.Settings(4 << 20, 0, false), InstantSource.system()));
-            namespace.create(PATH, Entry.newBuilder().putExtended("Kelp-Writer", ByteString.copyFromUtf8("me")).build(), WriteOptions.DEFAULT);
+                    store,
+                    log,
+                    namespace,
+                    new ManifestWriter(namespace, writer, placement, false),
+                    null,
+                    unusedClient,
+                    () -> PathRules.NONE,
+                    null,
+                    DefaultPlacement.NONE,
+                    1,
+                    GetFilerConfigurationResponse.getDefaultInstance(),
+                    () -> "",
+                    InstantSource.system(),
+                    Ticker.system(),
+                    Runnable::run,
+                    () -> false);
+            EntriesService service = new EntriesService(
+                    parts,
+                    new FileWriter(
+                            writer,
+                            namespace,
+                            placement,
+                            new FileWriter.Settings(4 << 20, 0, false),
+                            InstantSource.system()));
+            namespace.create(
+                    PATH,
+                    Entry.newBuilder()
+                            .putExtended("Kelp-Writer", ByteString.copyFromUtf8("me"))
+                            .build(),
+                    WriteOptions.DEFAULT);
             byte[] content = new Seed(1).bytes(200 << 10);
             started.await();
             OutcomeObserver observer = new OutcomeObserver();
-            service.write(ContentWrite.newBuilder().setPath(PATH.toString()).setWriter(ByteString.copyFromUtf8("me"))
-                    .setPiece(ContentPiece.newBuilder().setContent(ByteString.copyFrom(content))).build(), observer);
+            service.write(
+                    ContentWrite.newBuilder()
+                            .setPath(PATH.toString())
+                            .setWriter(ByteString.copyFromUtf8("me"))
+                            .setPiece(ContentPiece.newBuilder().setContent(ByteString.copyFrom(content)))
+                            .build(),
+                    observer);
             assertThat(observer.outcome.get().getStored().getSize()).isEqualTo(content.length);
             assertThat(namespace.find(PATH).orElseThrow().getChunksList()).hasSize(1);
             assertThat(chunks.stored.values()).containsExactly(content);
@@ -108,14 +144,28 @@ class ContentWriteTest {
         Chunks chunks = new Chunks();
         ChunkWriter writer = new ChunkWriter(chunks, new ChunkMemory(128 << 10), Runnable::run, new SecureRandom());
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
-        PathPlacement placement = new PathPlacement(() -> PathRules.NONE, path -> Optional.empty(), DefaultPlacement.NONE);
+        PathPlacement placement =
+                new PathPlacement(() -> PathRules.NONE, path -> Optional.empty(), DefaultPlacement.NONE);
         try (Namespace namespace = Namespace.open(
-                store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
-            Modifications modifications = new Modifications(namespace, new ManifestWriter(namespace, writer, placement, false),
-                    new FileWriter(writer, namespace, placement, new FileWriter.Settings(4 << 20, 0, false), InstantSource.system()));
+                store,
+                log,
+                InstantSource.system(),
+                new BucketPaths(EntryPath.parse("/buckets")),
+                () -> PathRules.NONE)) {
+            Modifications modifications = new Modifications(
+                    namespace,
+                    new ManifestWriter(namespace, writer, placement, false),
+                    new FileWriter(
+                            writer,
+                            namespace,
+                            placement,
+                            new FileWriter.Settings(4 << 20, 0, false),
+                            InstantSource.system()));
             namespace.create(PATH, Entry.getDefaultInstance(), WriteOptions.DEFAULT);
-            EntryModification request = EntryModification.newBuilder().setPath(PATH.toString())
-                    .addPieces(ContentPiece.newBuilder().setContent(ByteString.copyFromUtf8("data"))).build();
+            EntryModification request = EntryModification.newBuilder()
+                    .setPath(PATH.toString())
+                    .addPieces(ContentPiece.newBuilder().setContent(ByteString.copyFromUtf8("data")))
+                    .build();
 
             losesAcknowledgement.set(true);
             assertThatThrownBy(() -> modifications.modify(request)).isInstanceOf(IOException.class);

@@ -20,7 +20,6 @@ import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.exchanges.RawHttpClient;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
@@ -33,45 +32,69 @@ import org.junit.jupiter.api.Test;
 class PeerVolumesIT {
     @Test
     void storesAndReadsChunksOverPooledConnections() throws Exception {
-        try (TestDirectory directory = TestDirectory.create("peer-volumes"); FilerCluster cluster = FilerCluster.start(directory);
+        try (TestDirectory directory = TestDirectory.create("peer-volumes");
+                FilerCluster cluster = FilerCluster.start(directory);
                 KelpClient client = KelpClient.connect(ClientOptions.of(cluster.master()));
                 PeerClient connections = new PeerClient(cluster.http(), Ticker.system(), "", PeerHttpSettings.PLAIN)) {
             PeerVolumes volumes = new PeerVolumes(
-                    client, connections, new AccessControl(SecuritySettings.OPEN, InstantSource.system()), Ticker.system());
+                    client,
+                    connections,
+                    new AccessControl(SecuritySettings.OPEN, InstantSource.system()),
+                    Ticker.system());
             byte[] content = new Seed(1).bytes(100_000);
             ByteArrayOutputStream gzipped = new ByteArrayOutputStream();
             try (GZIPOutputStream gzip = new GZIPOutputStream(gzipped)) {
                 gzip.write(content);
             }
             for (StoredForm chunk : new StoredForm[] {
-                new StoredForm(content, false, false), new StoredForm(gzipped.toByteArray(), true, true)}) {
+                new StoredForm(content, false, false), new StoredForm(gzipped.toByteArray(), true, true)
+            }) {
                 Assignment id = client.assign(Placement.DEFAULT, 1);
-                assertThat(volumes.open(id.id(), 0, 10)).as("nothing is stored yet").isEmpty();
+                assertThat(volumes.open(id.id(), 0, 10))
+                        .as("nothing is stored yet")
+                        .isEmpty();
                 assertThat(volumes.store(id, chunk)).isTrue();
-                assertThat(volumes.open(id.id(), 0, content.length).orElseThrow().readAllBytes()).isEqualTo(content);
+                assertThat(volumes.open(id.id(), 0, content.length)
+                                .orElseThrow()
+                                .readAllBytes())
+                        .isEqualTo(content);
                 assertThat(volumes.open(id.id(), 99_000, 5000).orElseThrow().readAllBytes())
                         .isEqualTo(Arrays.copyOfRange(content, 99_000, 100_000));
-                assertThat(volumes.open(id.id(), 0, 10 << 20)).as("large reads are left to the client library").isEmpty();
+                assertThat(volumes.open(id.id(), 0, 10 << 20))
+                        .as("large reads are left to the client library")
+                        .isEmpty();
             }
 
             Server filer = cluster.standaloneFiler("alone", UnaryOperator.identity());
             String address = filer.address().http();
             for (int bytes : new int[] {1, 100_000, 9 << 20}) {
                 byte[] file = new Seed(bytes).bytes(bytes);
-                assertThat(RawHttpClient.send(address, "PUT", "/file", Map.of(), file).status()).isEqualTo(201);
-                assertThat(RawHttpClient.send(address, "GET", "/file", Map.of(), new byte[0]).body()).isEqualTo(file);
+                assertThat(RawHttpClient.send(address, "PUT", "/file", Map.of(), file)
+                                .status())
+                        .isEqualTo(201);
+                assertThat(RawHttpClient.send(address, "GET", "/file", Map.of(), new byte[0])
+                                .body())
+                        .isEqualTo(file);
             }
 
             String id = client.put(NewFile.of(content), Placement.DEFAULT).id().toString();
             String proxied = "/?proxyChunkId=" + id;
-            assertThat(RawHttpClient.send(address, "GET", proxied, Map.of(), new byte[0]).body()).isEqualTo(content);
-            assertThat(RawHttpClient.send(address, "GET", proxied, Map.of("Range", "bytes=5-9"), new byte[0]).body())
+            assertThat(RawHttpClient.send(address, "GET", proxied, Map.of(), new byte[0])
+                            .body())
+                    .isEqualTo(content);
+            assertThat(RawHttpClient.send(address, "GET", proxied, Map.of("Range", "bytes=5-9"), new byte[0])
+                            .body())
                     .isEqualTo(Arrays.copyOfRange(content, 5, 10));
-            assertThat(RawHttpClient.send(address, "HEAD", proxied, Map.of(), new byte[0]).headers())
+            assertThat(RawHttpClient.send(address, "HEAD", proxied, Map.of(), new byte[0])
+                            .headers())
                     .containsEntry("content-length", "100000");
 
-            assertThat(RawHttpClient.send(address, "PUT", "/small", Map.of(), new byte[1000]).status()).isEqualTo(201);
-            assertThat(RawHttpClient.send(address, "GET", "/readyz", Map.of(), new byte[0]).status()).isEqualTo(200);
+            assertThat(RawHttpClient.send(address, "PUT", "/small", Map.of(), new byte[1000])
+                            .status())
+                    .isEqualTo(201);
+            assertThat(RawHttpClient.send(address, "GET", "/readyz", Map.of(), new byte[0])
+                            .status())
+                    .isEqualTo(200);
             cluster.stopVolumes();
             for (String target : List.of("/small", proxied)) {
                 RawHttpClient.RawResponse response = RawHttpClient.send(address, "GET", target, Map.of(), new byte[0]);
@@ -79,9 +102,15 @@ class PeerVolumesIT {
                 assertThat(response.headers()).containsKey("retry-after");
                 assertThat(response.text()).contains("currently unreachable").doesNotContain("127.0.0.1");
             }
-            Await.until("the filer reports that it is not ready", Await.MAX_TIMEOUT,
-                    () -> RawHttpClient.send(address, "GET", "/readyz", Map.of(), new byte[0]).status() == 503);
-            assertThat(RawHttpClient.send(address, "GET", "/healthz", Map.of(), new byte[0]).status()).isEqualTo(200);
+            Await.until(
+                    "the filer reports that it is not ready",
+                    Await.MAX_TIMEOUT,
+                    () -> RawHttpClient.send(address, "GET", "/readyz", Map.of(), new byte[0])
+                                    .status()
+                            == 503);
+            assertThat(RawHttpClient.send(address, "GET", "/healthz", Map.of(), new byte[0])
+                            .status())
+                    .isEqualTo(200);
         }
     }
 }

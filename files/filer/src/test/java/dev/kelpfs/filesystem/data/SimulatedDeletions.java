@@ -3,10 +3,10 @@ package dev.kelpfs.filesystem.data;
 import dev.kelpfs.chunks.ReadsInProgress;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.DataDeletion;
@@ -20,16 +20,28 @@ public final class SimulatedDeletions {
     private final Set<FileId> volumes;
     private final DataDeletions deletions;
 
-    public SimulatedDeletions(EntryStore store, Namespace namespace, ChangeLog log, KnownFilers others, Ticker ticker, Set<FileId> volumes) {
+    public SimulatedDeletions(
+            EntryStore store,
+            Namespace namespace,
+            ChangeLog log,
+            KnownFilers others,
+            Ticker ticker,
+            Set<FileId> volumes) {
         this.volumes = volumes;
         this.deletions = new DataDeletions(
-                store, log, others, new ReferencedChunkCheck(namespace, log, others), this::delete,
-                new ReadsInProgress(), EntryPath.parse("/buckets"), ticker);
+                store,
+                log,
+                others,
+                new ReferencedChunkCheck(namespace, log, others),
+                this::delete,
+                new ReadsInProgress(),
+                EntryPath.parse("/buckets"),
+                ticker);
     }
 
     /** Deletes all data that is currently due. */
     public void run() {
-        while (deletions.deleteBatch()) { }
+        while (deletions.deleteBatch()) {}
     }
 
     private List<Optional<String>> delete(List<DataDeletion> due) {

@@ -41,7 +41,13 @@ import java.util.stream.Collectors;
  * @param store the signature of the local metadata store
  * @param defaultCollection the collection for files with no bucket or rule; may be empty
  */
-public record ClusterData(KelpClient masters, String group, int store, String defaultCollection, ChunkStore chunks, PathPlacement placement)
+public record ClusterData(
+        KelpClient masters,
+        String group,
+        int store,
+        String defaultCollection,
+        ChunkStore chunks,
+        PathPlacement placement)
         implements StoredData {
     private static final String EVERY_GROUP = "*";
 
@@ -68,20 +74,35 @@ public record ClusterData(KelpClient masters, String group, int store, String de
      * is standalone, even alongside SeaweedFS filers.
      */
     private boolean sharesNamespace(RegisteredFiler other) {
-        return other.getStore() == store || (!group.isEmpty() && other.getGroup().equals(group));
+        return other.getStore() == store
+                || (!group.isEmpty() && other.getGroup().equals(group));
     }
 
     private Set<String> filers(String filerGroup) throws IOException {
-        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(filerGroup).build();
-        return masters.callLeader("filer listing", master -> master.listClusterNodes(request)).getClusterNodesList().stream()
-                .map(ClusterNode::getAddress).collect(Collectors.toSet());
+        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder()
+                .setClientType("filer")
+                .setFilerGroup(filerGroup)
+                .build();
+        return masters
+                .callLeader("filer listing", master -> master.listClusterNodes(request))
+                .getClusterNodesList()
+                .stream()
+                .map(ClusterNode::getAddress)
+                .collect(Collectors.toSet());
     }
 
     @Override
     public long files(String collection) throws IOException {
-        CollectionListRequest all = CollectionListRequest.newBuilder().setIncludeNormalVolumes(true).setIncludeEcVolumes(true).build();
-        boolean isKnown = masters.callLeader("collection listing", master -> master.collectionList(all)).getCollectionsList().stream()
-                .anyMatch(known -> known.getName().equals(collection));
+        CollectionListRequest all = CollectionListRequest.newBuilder()
+                .setIncludeNormalVolumes(true)
+                .setIncludeEcVolumes(true)
+                .build();
+        boolean isKnown =
+                masters
+                        .callLeader("collection listing", master -> master.collectionList(all))
+                        .getCollectionsList()
+                        .stream()
+                        .anyMatch(known -> known.getName().equals(collection));
         return isKnown ? count(collection) : 0;
     }
 
@@ -96,17 +117,26 @@ public record ClusterData(KelpClient masters, String group, int store, String de
                 if (!volume.getCollection().equals(collection)) continue;
                 files.merge(volume.getId(), Math.max(0, volume.getFileCount() - volume.getDeleteCount()), Math::max);
             }
-            disk.getEcShardInfosList().stream().filter(shards -> shards.getCollection().equals(collection))
+            disk.getEcShardInfosList().stream()
+                    .filter(shards -> shards.getCollection().equals(collection))
                     .forEach(shards -> files.put(shards.getId(), (long) Integer.MAX_VALUE));
         }
         return files.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private List<DiskInfo> disks() throws IOException {
-        return masters.callLeader("volume listing", master -> master.volumeList(VolumeListRequest.getDefaultInstance())).getTopologyInfo()
-                .getDataCenterInfosList().stream().map(DataCenterInfo::getRackInfosList).flatMap(List::stream)
-                .map(RackInfo::getDataNodeInfosList).flatMap(List::stream)
-                .map(DataNodeInfo::getDiskInfosMap).flatMap(disks -> disks.values().stream()).toList();
+        return masters
+                .callLeader("volume listing", master -> master.volumeList(VolumeListRequest.getDefaultInstance()))
+                .getTopologyInfo()
+                .getDataCenterInfosList()
+                .stream()
+                .map(DataCenterInfo::getRackInfosList)
+                .flatMap(List::stream)
+                .map(RackInfo::getDataNodeInfosList)
+                .flatMap(List::stream)
+                .map(DataNodeInfo::getDiskInfosMap)
+                .flatMap(disks -> disks.values().stream())
+                .toList();
     }
 
     /** Copies the chunks as stored, so encrypted data needs no key. Manifests are resolved. */
@@ -129,20 +159,26 @@ public record ClusterData(KelpClient masters, String group, int store, String de
     }
 
     private FileChunk copy(FileChunk chunk, Placement place) throws IOException {
-        FileId old = ChunkIds.of(chunk).orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid file id"));
+        FileId old = ChunkIds.of(chunk)
+                .orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid file id"));
         byte[] content;
         try (InputStream in = chunks.open(old, 0, Integer.MAX_VALUE)) {
             content = in.readAllBytes();
         }
         FileId copy = chunks.put(new StoredForm(content, false, false), place);
         // Unencrypted data was inflated when it was read.
-        return chunk.toBuilder().clearFid().setFileId(copy.toString())
-                .setIsCompressed(chunk.getIsCompressed() && !chunk.getCipherKey().isEmpty()).build();
+        return chunk.toBuilder()
+                .clearFid()
+                .setFileId(copy.toString())
+                .setIsCompressed(
+                        chunk.getIsCompressed() && !chunk.getCipherKey().isEmpty())
+                .build();
     }
 
     @Override
     public void discard(Collection<FileChunk> unneeded) {
-        List<FileId> ids = unneeded.stream().flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
+        List<FileId> ids =
+                unneeded.stream().flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
         if (!ids.isEmpty()) chunks.discard(ids);
     }
 }

@@ -47,7 +47,8 @@ public final class DataDeletions implements AutoCloseable {
     private final ReadsInProgress reads;
     private final EntryPath buckets;
     private final Ticker ticker;
-    private final Thread thread = Thread.ofVirtual().name("kelp-filer-deletions").unstarted(this::run);
+    private final Thread thread =
+            Thread.ofVirtual().name("kelp-filer-deletions").unstarted(this::run);
     private final KnownFilers knownFilers;
     private final ReferencedChunkCheck referenceCheck;
     /** Number of the last record attempted. */
@@ -56,6 +57,7 @@ public final class DataDeletions implements AutoCloseable {
     private long searched;
     /** Whether some deletions failed. They are retried at {@link #retryAtNanos}. */
     private boolean hasFailures;
+
     private long retryAtNanos;
     private Duration backoff = INITIAL_BACKOFF;
 
@@ -73,7 +75,8 @@ public final class DataDeletions implements AutoCloseable {
         boolean add(long number, DataDeletion deletion) {
             numbers.add(number);
             deletions.add(deletion);
-            return numbers.size() < MAX_BATCH_RECORDS && deletions.stream().mapToInt(DataDeletion::getChunksCount).sum() < MAX_BATCH_CHUNKS;
+            return numbers.size() < MAX_BATCH_RECORDS
+                    && deletions.stream().mapToInt(DataDeletion::getChunksCount).sum() < MAX_BATCH_CHUNKS;
         }
     }
 
@@ -89,8 +92,14 @@ public final class DataDeletions implements AutoCloseable {
     }
 
     DataDeletions(
-            EntryStore store, ChangeLog log, KnownFilers knownFilers, ReferencedChunkCheck referenceCheck, Servers servers, ReadsInProgress reads,
-            EntryPath buckets, Ticker ticker) {
+            EntryStore store,
+            ChangeLog log,
+            KnownFilers knownFilers,
+            ReferencedChunkCheck referenceCheck,
+            Servers servers,
+            ReadsInProgress reads,
+            EntryPath buckets,
+            Ticker ticker) {
         this.buckets = buckets;
         this.knownFilers = knownFilers;
         this.referenceCheck = referenceCheck;
@@ -109,11 +118,26 @@ public final class DataDeletions implements AutoCloseable {
      * @param buckets the parent directory of all buckets
      */
     public static DataDeletions start(
-            EntryStore store, Namespace namespace, ChangeLog log, KnownFilers knownFilers, KelpClient client, Optional<LocalVolumes> local,
-            ChunkManifests manifests, ReadsInProgress reads, EntryPath buckets, Ticker ticker) throws IOException {
+            EntryStore store,
+            Namespace namespace,
+            ChangeLog log,
+            KnownFilers knownFilers,
+            KelpClient client,
+            Optional<LocalVolumes> local,
+            ChunkManifests manifests,
+            ReadsInProgress reads,
+            EntryPath buckets,
+            Ticker ticker)
+            throws IOException {
         DataDeletions deletions = new DataDeletions(
-                store, log, knownFilers, new ReferencedChunkCheck(namespace, log, knownFilers), new DataServers(client, local, manifests)::delete,
-                reads, buckets, ticker);
+                store,
+                log,
+                knownFilers,
+                new ReferencedChunkCheck(namespace, log, knownFilers),
+                new DataServers(client, local, manifests)::delete,
+                reads,
+                buckets,
+                ticker);
         Set<String> pendingCollections = new HashSet<>();
         store.read(Journal.DELETIONS, 0, record -> {
             pendingCollections.add(deletion(record).getCollection());
@@ -135,7 +159,8 @@ public final class DataDeletions implements AutoCloseable {
                 }
                 if (deleteBatch()) continue;
                 if (!hasFailures) backoff = INITIAL_BACKOFF;
-                log.awaitAfter(before, hasFailures ? Duration.ofNanos(Math.max(0, retryAtNanos - ticker.nanos())) : backoff);
+                log.awaitAfter(
+                        before, hasFailures ? Duration.ofNanos(Math.max(0, retryAtNanos - ticker.nanos())) : backoff);
                 // Linger to batch deletions into fewer requests, unless a client may be waiting to recreate a bucket.
                 if (hasFailures || log.droppedCollections().isEmpty()) Thread.sleep(LINGER);
             }
@@ -177,7 +202,8 @@ public final class DataDeletions implements AutoCloseable {
         }
         log.commit(done);
         for (int i = 0; i < batch.numbers.size(); i++) {
-            if (problems.get(i).isEmpty()) log.droppedCollections().deleted(batch.deletions.get(i).getCollection());
+            if (problems.get(i).isEmpty())
+                log.droppedCollections().deleted(batch.deletions.get(i).getCollection());
         }
         problems.stream().flatMap(Optional::stream).findFirst().ifPresent(this::scheduleRetry);
         return true;
@@ -188,8 +214,14 @@ public final class DataDeletions implements AutoCloseable {
         List<DataDeletion> safe = new ArrayList<>();
         for (DataDeletion deletion : deletions) {
             String name = deletion.getCollection();
-            boolean isUsed = !name.isEmpty() && store.find(buckets.child(name)).filter(EntryMode::isDirectory).isPresent();
-            if (isUsed) LOG.warn("bucket {} was recreated on another filer; the deleted bucket's data remains in its volumes", name);
+            boolean isUsed = !name.isEmpty()
+                    && store.find(buckets.child(name))
+                            .filter(EntryMode::isDirectory)
+                            .isPresent();
+            if (isUsed)
+                LOG.warn(
+                        "bucket {} was recreated on another filer; the deleted bucket's data remains in its volumes",
+                        name);
             safe.add(isUsed ? deletion.toBuilder().clearCollection().build() : deletion);
         }
         return safe;
@@ -207,7 +239,10 @@ public final class DataDeletions implements AutoCloseable {
     /** Returns the next records up to the given position, with any chunks that are referenced again marked as kept. */
     private Batch due(long deletable) throws IOException {
         Batch pending = new Batch();
-        store.read(Journal.DELETIONS, position, record -> record.number() <= deletable && pending.add(record.number(), deletion(record)));
+        store.read(
+                Journal.DELETIONS,
+                position,
+                record -> record.number() <= deletable && pending.add(record.number(), deletion(record)));
         Batch due = new Batch();
         if (pending.numbers.isEmpty() || !referenceCheck.begin(deletable)) return due;
         for (int i = 0; i < pending.numbers.size(); i++) {
@@ -241,7 +276,10 @@ public final class DataDeletions implements AutoCloseable {
         try {
             return DataDeletion.parseFrom(record.bytes());
         } catch (InvalidProtocolBufferException corrupt) {
-            LOG.error("dropping corrupt record {} from the deletion journal; its data will not be deleted", record.number(), corrupt);
+            LOG.error(
+                    "dropping corrupt record {} from the deletion journal; its data will not be deleted",
+                    record.number(),
+                    corrupt);
             return DataDeletion.getDefaultInstance();
         }
     }

@@ -80,11 +80,13 @@ final class DataServers {
     }
 
     private void visit(List<FileChunk> chunks, Plan plan, boolean isUnneeded) throws IOException {
-        manifests.visit(chunks, chunk -> ChunkIds.of(chunk).ifPresent(id -> {
-            Set<FileId> ids = chunk.getIsChunkManifest() ? plan.lists : plan.data;
-            if (isUnneeded) ids.add(id);
-            else ids.remove(id);
-        }));
+        manifests.visit(
+                chunks,
+                chunk -> ChunkIds.of(chunk).ifPresent(id -> {
+                    Set<FileId> ids = chunk.getIsChunkManifest() ? plan.lists : plan.data;
+                    if (isUnneeded) ids.add(id);
+                    else ids.remove(id);
+                }));
     }
 
     /** Returns whether the manifest is gone. If so, an earlier attempt deleted it after all the chunks it listed. */
@@ -94,7 +96,8 @@ final class DataServers {
     }
 
     private void deleteCollection(String name) throws IOException {
-        CollectionDeleteRequest request = CollectionDeleteRequest.newBuilder().setName(name).build();
+        CollectionDeleteRequest request =
+                CollectionDeleteRequest.newBuilder().setName(name).build();
         client.callLeader("deletion of collection " + name, master -> master.collectionDelete(request));
         LOG.info("deleted collection {} along with its bucket", name);
     }
@@ -108,8 +111,14 @@ final class DataServers {
         Map<FileId, String> remaining = deleteAll(ids);
         if (remaining.isEmpty()) return;
         for (int i = 0; i < plans.size(); i++) {
-            if (problems.get(i).isPresent() || Collections.disjoint(part.apply(plans.get(i)), remaining.keySet())) continue;
-            problems.set(i, part.apply(plans.get(i)).stream().filter(remaining::containsKey).findAny().map(remaining::get));
+            if (problems.get(i).isPresent() || Collections.disjoint(part.apply(plans.get(i)), remaining.keySet()))
+                continue;
+            problems.set(
+                    i,
+                    part.apply(plans.get(i)).stream()
+                            .filter(remaining::containsKey)
+                            .findAny()
+                            .map(remaining::get));
         }
     }
 
@@ -124,7 +133,8 @@ final class DataServers {
         if (remote.isEmpty()) return remaining;
         try {
             for (DeleteOutcome outcome : client.deleteAll(remote)) {
-                if (outcome instanceof DeleteOutcome.Failed(FileId id, String reason)) remaining.put(id, "chunk " + id + ": " + reason);
+                if (outcome instanceof DeleteOutcome.Failed(FileId id, String reason))
+                    remaining.put(id, "chunk " + id + ": " + reason);
             }
         } catch (IOException unreachable) {
             remote.forEach(id -> remaining.put(id, String.valueOf(unreachable.getMessage())));

@@ -32,6 +32,7 @@ public final class FileIdLeases implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FileIdLeases.class);
     /** For larger chunks, the master request is cheap compared to storing them, and their volumes fill up sooner. */
     private static final int SMALL_BYTES = 256 << 10;
+
     private static final int MAX_BATCH_SIZE = 1024;
     private static final int MAX_PLACEMENTS = 256;
     /** Kept short because a volume may fill up or move in the meantime. */
@@ -58,17 +59,22 @@ public final class FileIdLeases implements AutoCloseable {
     /** The reserved ids for one placement. Its fields are guarded by its lock. */
     private static final class Lease {
         final ReentrantLock lock = new ReentrantLock();
+
         @GuardedBy("lock")
         final Deque<Assignment> ids = new ArrayDeque<>();
+
         @GuardedBy("lock")
         int group;
+
         @GuardedBy("lock")
         long startNanos;
         /** Whether each id needs its own token, and therefore its own request. Not guarded by the lock. */
         volatile boolean hasTokens;
         /** The most recent failure, which is rethrown to all threads that were waiting for that request. */
         @GuardedBy("lock")
-        @Nullable IOException failure;
+        @Nullable
+        IOException failure;
+
         @GuardedBy("lock")
         long failedNanos;
     }
@@ -88,7 +94,8 @@ public final class FileIdLeases implements AutoCloseable {
         lease.lock.lock();
         try {
             // The lease was released in the meantime, or turned out to need tokens.
-            if (leases.get(placement) != lease || lease.hasTokens) return reserve(placement, 1).getFirst();
+            if (leases.get(placement) != lease || lease.hasTokens)
+                return reserve(placement, 1).getFirst();
             if (lease.failure != null && lease.failedNanos - requestNanos > 0) throw lease.failure;
             boolean isExpired = ticker.since(lease.startNanos).compareTo(LEASE_TTL) > 0;
             if (isExpired) release(lease);
@@ -140,7 +147,10 @@ public final class FileIdLeases implements AutoCloseable {
         try {
             log.endUnused(unused);
         } catch (IOException failed) {
-            LOG.warn("failed to release {} reserved file ids; they will be released after the next restart: {}", unused.size(), failed.getMessage());
+            LOG.warn(
+                    "failed to release {} reserved file ids; they will be released after the next restart: {}",
+                    unused.size(),
+                    failed.getMessage());
         }
     }
 

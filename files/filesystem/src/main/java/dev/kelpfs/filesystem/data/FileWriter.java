@@ -42,7 +42,8 @@ public final class FileWriter {
     private final Settings settings;
     private final InstantSource clock;
 
-    public FileWriter(ChunkWriter chunks, Namespace namespace, PathPlacement placement, Settings settings, InstantSource clock) {
+    public FileWriter(
+            ChunkWriter chunks, Namespace namespace, PathPlacement placement, Settings settings, InstantSource clock) {
         this.chunks = chunks;
         this.namespace = namespace;
         this.placement = placement;
@@ -65,7 +66,11 @@ public final class FileWriter {
      * @throws IOException if reading the stream or storing the content or entry fails
      */
     public <P, T, X extends Exception> T write(
-            EntryPath path, InputStream in, WriteSpec terms, ContentCommit.Preparation<P> preparation, ContentCommit.Step<P, T, X> step)
+            EntryPath path,
+            InputStream in,
+            WriteSpec terms,
+            ContentCommit.Preparation<P> preparation,
+            ContentCommit.Step<P, T, X> step)
             throws X, IOException {
         return chunks.write(in, plan(path, terms), preparation, step);
     }
@@ -87,11 +92,15 @@ public final class FileWriter {
      * Stores a small part of a file as one chunk, then writes the entry. If the entry is rejected, the chunk is
      * deleted.
      */
-    public <T, X extends Exception> T write(EntryPath path, ByteString piece, WriteSpec terms, ContentCommit.Step<FileChunk, T, X> step)
+    public <T, X extends Exception> T write(
+            EntryPath path, ByteString piece, WriteSpec terms, ContentCommit.Step<FileChunk, T, X> step)
             throws X, IOException {
         FileChunk stored = store(path, piece, terms);
-        return ContentCommit.run(new WrittenContent(List.of(stored), piece.size(), ByteString.EMPTY),
-                unused -> discard(unused.chunks()), written -> stored, step);
+        return ContentCommit.run(
+                new WrittenContent(List.of(stored), piece.size(), ByteString.EMPTY),
+                unused -> discard(unused.chunks()),
+                written -> stored,
+                step);
     }
 
     /** Deletes data that no entry references. */
@@ -103,8 +112,12 @@ public final class FileWriter {
         Ttl ttl = terms.ttl().isPresent() ? terms.ttl().get() : namespace.dataTtl(path);
         int chunkBytes = terms.chunkBytes() > 0 ? terms.chunkBytes() : settings.chunkBytes;
         boolean isSynced = terms.synced().orElseGet(() -> placement.rule(path).getFsync());
-        return WritePlan.of(placement.of(path, ttl, terms.place()), terms.modifiedNanos() > 0 ? terms.modifiedNanos() : nowNanos())
-                .at(terms.offset()).expecting(terms.expectedBytes()).inliningBelow(inlineBelowBytes(path, terms))
+        return WritePlan.of(
+                        placement.of(path, ttl, terms.place()),
+                        terms.modifiedNanos() > 0 ? terms.modifiedNanos() : nowNanos())
+                .at(terms.offset())
+                .expecting(terms.expectedBytes())
+                .inliningBelow(inlineBelowBytes(path, terms))
                 .withFormat(new WritePlan.Format(chunkBytes, terms.mime(), settings.encryptsData, isSynced));
     }
 

@@ -45,8 +45,10 @@ public final class KnownFilers {
     /** Positions confirmed since this process started, by signature. */
     @GuardedBy("this")
     private final Map<Integer, Long> confirmed = new HashMap<>();
+
     @GuardedBy("this")
     private final LaggedPosition graceCutoff;
+
     private final Ticker ticker;
     private final long openedNanos;
     private final ReadWriteLock applying = new ReentrantReadWriteLock(true);
@@ -66,13 +68,15 @@ public final class KnownFilers {
      *     of its metadata, such as one created by filer.migrate. It therefore registers no new filers, because its
      *     deletions would wait for them until they are evicted
      */
-    public static KnownFilers open(EntryStore store, ChangeLog log, Ticker ticker, boolean isInGroup) throws IOException {
+    public static KnownFilers open(EntryStore store, ChangeLog log, Ticker ticker, boolean isInGroup)
+            throws IOException {
         KnownFilers filers = new KnownFilers(log, ticker, isInGroup);
         // Other filers may have had this metadata since before peers were tracked.
         if (isInGroup && log.recordsVersions()) log.markShared();
         Optional<ByteString> saved = store.value(KEY);
         if (saved.isEmpty()) return filers;
-        for (KnownFiler each : dev.kelpfs.wire.kelp.KnownFilers.parseFrom(saved.get()).getFilersList()) {
+        for (KnownFiler each :
+                dev.kelpfs.wire.kelp.KnownFilers.parseFrom(saved.get()).getFilersList()) {
             synchronized (filers) {
                 filers.known.put(each.getSignature(), each);
             }
@@ -97,7 +101,11 @@ public final class KnownFilers {
         log.markShared();
         if (before != null && (address.isEmpty() || address.equals(before.getAddress()))) return;
         long position = before == null ? log.latestNanos() : before.getAppliedNs();
-        save(KnownFiler.newBuilder().setSignature(signature).setAddress(address).setAppliedNs(position).build());
+        save(KnownFiler.newBuilder()
+                .setSignature(signature)
+                .setAddress(address)
+                .setAppliedNs(position)
+                .build());
     }
 
     /**
@@ -146,7 +154,11 @@ public final class KnownFilers {
             long applied = confirmed.getOrDefault(each.getSignature(), 0L);
             boolean isTooOld = Math.max(applied, each.getAppliedNs()) < log.droppedUntilNanos();
             if (isTooOld && ticker.since(openedNanos).compareTo(STARTUP_GRACE_PERIOD) >= 0) {
-                LOG.warn("filer {} (store {}) was offline longer than the change log retention;" + " it was evicted and cannot rejoin with stale metadata", each.getAddress(), Integer.toHexString(each.getSignature()));
+                LOG.warn(
+                        "filer {} (store {}) was offline longer than the change log retention;"
+                                + " it was evicted and cannot rejoin with stale metadata",
+                        each.getAddress(),
+                        Integer.toHexString(each.getSignature()));
                 forget(each.getSignature());
             } else {
                 position = Math.min(position, applied);
@@ -163,7 +175,12 @@ public final class KnownFilers {
         StoreTransaction change = log.begin();
         // Otherwise a power loss could readmit an evicted filer, or let deletions skip a new one.
         change.syncOnCommit();
-        change.putValue(KEY, dev.kelpfs.wire.kelp.KnownFilers.newBuilder().addAllFilers(all.values()).build().toByteString());
+        change.putValue(
+                KEY,
+                dev.kelpfs.wire.kelp.KnownFilers.newBuilder()
+                        .addAllFilers(all.values())
+                        .build()
+                        .toByteString());
         log.commit(change);
         known.put(filer.getSignature(), filer);
     }

@@ -32,7 +32,9 @@ public record LocalContent(List<FileChunk> chunks, LocalVolumes local, ContentSo
     public static Optional<FileId> onlyChunk(List<FileChunk> chunks, long bytes) {
         if (chunks.size() != 1) return Optional.empty();
         FileChunk chunk = chunks.getFirst();
-        boolean isPlain = chunk.getOffset() == 0 && !chunk.getIsChunkManifest() && !chunk.getIsCompressed()
+        boolean isPlain = chunk.getOffset() == 0
+                && !chunk.getIsChunkManifest()
+                && !chunk.getIsCompressed()
                 && chunk.getCipherKey().isEmpty();
         boolean isSmall = chunk.getSize() > 0 && chunk.getSize() <= SMALL_BYTES;
         return isPlain && isSmall && bytes == chunk.getSize() ? ChunkIds.of(chunk) : Optional.empty();
@@ -53,7 +55,8 @@ public record LocalContent(List<FileChunk> chunks, LocalVolumes local, ContentSo
     private void send(BodySink sink, long from, long end) throws IOException, InterruptedException {
         long sent = from;
         for (Extent extent : VisibleChunks.between(chunks, from, end)) {
-            Optional<FileId> id = extent.chunk().getCipherKey().isEmpty() ? ChunkIds.of(extent.chunk()) : Optional.empty();
+            Optional<FileId> id =
+                    extent.chunk().getCipherKey().isEmpty() ? ChunkIds.of(extent.chunk()) : Optional.empty();
             if (id.isEmpty()) continue;
             if (sent < extent.start()) fallback.writeTo(sink, sent, extent.start() - sent);
             sent = extent.start() + local.send(id.get(), extent.offsetInChunk(), extent.length(), sink);

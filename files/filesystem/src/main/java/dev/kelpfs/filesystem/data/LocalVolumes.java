@@ -43,8 +43,11 @@ public final class LocalVolumes {
      * Files whose local read failed partway. For a while they are read from the cluster, which may have another
      * replica.
      */
-    private final Cache<FileId, Boolean> corrupt =
-            Caffeine.newBuilder().maximumSize(MAX_CORRUPT).expireAfterWrite(CORRUPT_TTL).executor(Runnable::run).build();
+    private final Cache<FileId, Boolean> corrupt = Caffeine.newBuilder()
+            .maximumSize(MAX_CORRUPT)
+            .expireAfterWrite(CORRUPT_TTL)
+            .executor(Runnable::run)
+            .build();
 
     /**
      * Creates an accessor.
@@ -58,7 +61,8 @@ public final class LocalVolumes {
 
     /** Returns the volumes of an in-process server, or empty if it is not a volume server. */
     public static Optional<LocalVolumes> of(Server server) {
-        return server.offered(InProcessFiles.class).map(files -> new LocalVolumes(server.address().http(), files));
+        return server.offered(InProcessFiles.class)
+                .map(files -> new LocalVolumes(server.address().http(), files));
     }
 
     /**
@@ -67,7 +71,8 @@ public final class LocalVolumes {
      * @param responder builds the response and takes ownership of the data; returning empty defers to {@code fallback}
      * @param fallback handles the request if the data is not available locally
      */
-    public void read(Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> responder, BlockingHandler fallback) {
+    public void read(
+            Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> responder, BlockingHandler fallback) {
         files.read(exchange, id, responder, fallback);
     }
 
@@ -90,7 +95,8 @@ public final class LocalVolumes {
             if (counting.isUsed()) throw failed;
         }
         if (counting.bytes() != 0 && counting.bytes() != length) {
-            throw new IOException("chunk " + id + " has " + counting.bytes() + " bytes from offset " + offset + ", expected " + length);
+            throw new IOException("chunk " + id + " has " + counting.bytes() + " bytes from offset " + offset
+                    + ", expected " + length);
         }
         return counting.bytes();
     }
@@ -106,7 +112,9 @@ public final class LocalVolumes {
             throw new InterruptedIOException("interrupted while reading " + id);
         }
         try {
-            return content.isPresent() ? Optional.of(new RangeStream(id, content.get(), offset, length)) : Optional.empty();
+            return content.isPresent()
+                    ? Optional.of(new RangeStream(id, content.get(), offset, length))
+                    : Optional.empty();
         } catch (IOException unreadable) {
             // Compressed data is read up to the offset. Nothing has been sent yet, so another replica can serve the
             // whole range.
@@ -187,7 +195,8 @@ public final class LocalVolumes {
      */
     boolean store(Assignment id, ChunkStore.StoredForm chunk) throws InterruptedIOException {
         try {
-            files.store(new InProcessFiles.NewFile(id.id(), chunk.bytes(), chunk.gzipped(), chunk.synced(), id.token()));
+            files.store(
+                    new InProcessFiles.NewFile(id.id(), chunk.bytes(), chunk.gzipped(), chunk.synced(), id.token()));
             return true;
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

@@ -51,11 +51,18 @@ public final class ManifestWriter {
         try {
             WritePlan.Format defaults = WritePlan.Format.DEFAULT;
             List<FileChunk> folded = ChunkManifests.groupIntoManifests(
-                    entry.getChunksList(), writer, placement.of(path, Ttl.covering(Math.max(0, entry.getAttributes().getTtlSec()))),
+                    entry.getChunksList(),
+                    writer,
+                    placement.of(
+                            path, Ttl.covering(Math.max(0, entry.getAttributes().getTtlSec()))),
                     new WritePlan.Format(defaults.chunkBytes(), defaults.mime(), encrypts, defaults.synced()));
             if (folded.size() < entry.getChunksCount()) replace(path, entry, folded);
         } catch (IOException | NamespaceException failed) {
-            LOG.warn("failed to create manifests for {}, which keeps its {} chunks: {}", path, entry.getChunksCount(), failed.getMessage());
+            LOG.warn(
+                    "failed to create manifests for {}, which keeps its {} chunks: {}",
+                    path,
+                    entry.getChunksCount(),
+                    failed.getMessage());
         }
     }
 
@@ -63,12 +70,19 @@ public final class ManifestWriter {
         Precondition isUnchanged = current -> {
             if (!current.equals(Optional.of(entry))) throw new NamespaceException(Reason.PRECONDITION_FAILED, path);
         };
-        Entry smaller = ChunkIds.toNumeric(entry.toBuilder().clearChunks().addAllChunks(folded).build());
+        Entry smaller = ChunkIds.toNumeric(
+                entry.toBuilder().clearChunks().addAllChunks(folded).build());
         try {
-            namespace.edit(path, current -> smaller, WriteOptions.DEFAULT.withSameContent().onlyIf(isUnchanged));
+            namespace.edit(
+                    path,
+                    current -> smaller,
+                    WriteOptions.DEFAULT.withSameContent().onlyIf(isUnchanged));
         } catch (NamespaceException conflict) {
             // The entry was modified concurrently, so that writer will create the manifests.
-            writer.discard(folded.stream().filter(chunk -> chunk.getIsChunkManifest() && !entry.getChunksList().contains(chunk)).toList());
+            writer.discard(folded.stream()
+                    .filter(chunk ->
+                            chunk.getIsChunkManifest() && !entry.getChunksList().contains(chunk))
+                    .toList());
             if (conflict.reason() != Reason.PRECONDITION_FAILED) throw conflict;
         }
     }

@@ -19,5 +19,6 @@ public final class PeerRejectedException extends IOException {
     }
 
     private static final String REMEDY =
-            ", so its metadata may still contain deleted files. Move its store aside and restart it to" + " resync all metadata";
+            ", so its metadata may still contain deleted files. Move its store aside and restart it to"
+                    + " resync all metadata";
 }

@@ -38,6 +38,7 @@ public final class PeerVolumes {
     private static final int MAX_READ_BYTES = 256 << 10;
     /** Kept short because the caller retries with a longer timeout. */
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(10);
+
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
     private static final int OK = 200;
     private static final int CREATED = 201;
@@ -83,8 +84,12 @@ public final class PeerVolumes {
         if (chunk.gzipped()) headers.addAll(List.of("Content-Encoding", "gzip"));
         if (!id.token().isEmpty()) headers.addAll(List.of("Authorization", "Bearer " + id.token()));
         PeerRequest request = new PeerRequest(
-                HttpMethod.PUT, id.servers().getFirst().url(), "/" + id.path() + (chunk.synced() ? "?fsync=true" : ""), headers,
-                List.of(Unpooled.wrappedBuffer(chunk.bytes())), STORE_TIMEOUT);
+                HttpMethod.PUT,
+                id.servers().getFirst().url(),
+                "/" + id.path() + (chunk.synced() ? "?fsync=true" : ""),
+                headers,
+                List.of(Unpooled.wrappedBuffer(chunk.bytes())),
+                STORE_TIMEOUT);
         if (isUnresponsive(id.servers().getFirst())) return false;
         CompletableFuture<PeerOutcome> outcome = new CompletableFuture<>();
         peers.send(request, outcome::complete);
@@ -117,9 +122,11 @@ public final class PeerVolumes {
         String server = servers.getFirst().url();
         if (silentReaders.contains(server)) return Optional.empty();
         PeerRequest request = PeerRequest.of(HttpMethod.GET, server, "/" + id + "?readDeleted=true")
-                .withTimeout(READ_TIMEOUT).header("Range", "bytes=" + offset + "-" + (offset + length - 1));
+                .withTimeout(READ_TIMEOUT)
+                .header("Range", "bytes=" + offset + "-" + (offset + length - 1));
         if (access.volumeReads().isSet()) {
-            request = request.header("Authorization", "Bearer " + access.volumeReads().sign(id.toString()));
+            request = request.header(
+                    "Authorization", "Bearer " + access.volumeReads().sign(id.toString()));
         }
         try (PeerResponse response = peers.open(request)) {
             if (response.status() == UNAUTHORIZED && !access.volumeReads().isSet()) needsMasterTokens = true;

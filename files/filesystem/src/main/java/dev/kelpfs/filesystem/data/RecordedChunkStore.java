@@ -34,7 +34,11 @@ public final class RecordedChunkStore implements ChunkStore {
     private final ChangeLog log;
 
     public RecordedChunkStore(
-            ClusterChunkStore cluster, Optional<LocalVolumes> local, PeerVolumes peers, FileIdLeases leases, ChangeLog log) {
+            ClusterChunkStore cluster,
+            Optional<LocalVolumes> local,
+            PeerVolumes peers,
+            FileIdLeases leases,
+            ChangeLog log) {
         this.peers = peers;
         this.cluster = cluster;
         this.local = local;
@@ -56,10 +60,12 @@ public final class RecordedChunkStore implements ChunkStore {
         unused.add(reserved.id());
         try {
             boolean isStored = isLocal ? local.get().store(reserved, chunk) : peers.store(reserved, chunk);
-            FileId stored = isStored ? reserved.id() : putElsewhere(chunk, placement, reserved, id -> {
-                record(id);
-                unused.add(id);
-            });
+            FileId stored = isStored
+                    ? reserved.id()
+                    : putElsewhere(chunk, placement, reserved, id -> {
+                        record(id);
+                        unused.add(id);
+                    });
             unused.remove(stored);
             return stored;
         } finally {
@@ -75,8 +81,11 @@ public final class RecordedChunkStore implements ChunkStore {
      * Retries the reserved id once, unless its server is unresponsive, in which case other servers may still be
      * healthy.
      */
-    private FileId putElsewhere(StoredForm chunk, Placement placement, Assignment reserved, AssignedIds ids) throws IOException {
-        return peers.isUnresponsive(reserved.servers().getFirst()) ? cluster.put(chunk, placement, ids) : cluster.put(chunk, reserved, ids);
+    private FileId putElsewhere(StoredForm chunk, Placement placement, Assignment reserved, AssignedIds ids)
+            throws IOException {
+        return peers.isUnresponsive(reserved.servers().getFirst())
+                ? cluster.put(chunk, placement, ids)
+                : cluster.put(chunk, reserved, ids);
     }
 
     private void record(FileId id) throws KelpException {
@@ -100,7 +109,9 @@ public final class RecordedChunkStore implements ChunkStore {
     public void discard(Collection<FileId> ids) {
         if (ids.isEmpty()) return;
         StoreTransaction change = log.begin();
-        change.deleteData(ids.stream().map(id -> FileChunk.newBuilder().setFileId(id.toString()).build()).toList());
+        change.deleteData(ids.stream()
+                .map(id -> FileChunk.newBuilder().setFileId(id.toString()).build())
+                .toList());
         try {
             log.commit(change);
         } catch (IOException failed) {

@@ -1,12 +1,12 @@
 package dev.kelpfs.filesystem.data;
 
 import dev.kelpfs.core.FileId;
-import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.namespace.changelog.RenamedData;
-import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.RenamedData;
+import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.DataDeletion;
@@ -42,6 +42,7 @@ final class ReferencedChunkCheck {
      * applied the change, because the peers may still need them.
      */
     private final Map<FileId, Long> lost = new HashMap<>();
+
     private long readNanos;
     /** Whether other filers were replicating this namespace when the last check began. */
     private boolean isChecking;
@@ -79,8 +80,10 @@ final class ReferencedChunkCheck {
         try {
             for (int i = 0; i < MAX_ATTEMPTS; i++) {
                 Set<String> paths = log.renamedData().pathsOf(deletion.getChunksList());
-                if (paths.contains(RenamedData.MORE)) return Optional.of(deletion.toBuilder().clearChunks().build());
-                DataDeletion checked = deletion.toBuilder().addAllKept(needed(deletion, paths)).build();
+                if (paths.contains(RenamedData.MORE))
+                    return Optional.of(deletion.toBuilder().clearChunks().build());
+                DataDeletion checked =
+                        deletion.toBuilder().addAllKept(needed(deletion, paths)).build();
                 // Files in a just-renamed directory are not yet recorded under their new paths.
                 if (isBehind || log.moves().isAny()) return Optional.empty();
                 if (paths.equals(log.renamedData().pathsOf(deletion.getChunksList()))) return Optional.of(checked);
@@ -98,15 +101,20 @@ final class ReferencedChunkCheck {
         for (FileChunk chunk : deletion.getChunksList()) ChunkIds.of(chunk).ifPresent(unneeded::add);
         Set<FileChunk> needed = new LinkedHashSet<>();
         for (String path : paths) {
-            for (FileChunk chunk : namespace.find(EntryPath.parse(path)).map(Entry::getChunksList).orElse(List.of())) {
+            for (FileChunk chunk : namespace
+                    .find(EntryPath.parse(path))
+                    .map(Entry::getChunksList)
+                    .orElse(List.of())) {
                 // A manifest may reference some of the data.
-                if (chunk.getIsChunkManifest() || ChunkIds.of(chunk).filter(unneeded::contains).isPresent()) needed.add(chunk);
+                if (chunk.getIsChunkManifest()
+                        || ChunkIds.of(chunk).filter(unneeded::contains).isPresent()) needed.add(chunk);
             }
         }
         // Read this last, so as not to miss chunks that an entry drops in the meantime. The change that dropped them
         // has queued them again.
         readLosses();
-        for (FileChunk chunk : deletion.getChunksList()) if (ChunkIds.of(chunk).filter(lost::containsKey).isPresent()) needed.add(chunk);
+        for (FileChunk chunk : deletion.getChunksList())
+            if (ChunkIds.of(chunk).filter(lost::containsKey).isPresent()) needed.add(chunk);
         return needed;
     }
 
@@ -129,6 +137,7 @@ final class ReferencedChunkCheck {
 
     /** Drops the recorded paths of deleted data. */
     void deleted(DataDeletion deletion, StoreTransaction transaction) throws IOException {
-        if (log.recordsVersions() && deletion.getKeptCount() == 0) log.renamedData().forget(deletion.getChunksList(), transaction);
+        if (log.recordsVersions() && deletion.getKeptCount() == 0)
+            log.renamedData().forget(deletion.getChunksList(), transaction);
     }
 }

@@ -54,7 +54,8 @@ final class BlockReader {
     private FutureTask<byte[]> block(long index) {
         FutureTask<byte[]> known = blocks.get(index);
         if (known != null) return known;
-        if (blocks.size() >= MAX_CACHED_BLOCKS) blocks.remove(blocks.keySet().iterator().next());
+        if (blocks.size() >= MAX_CACHED_BLOCKS)
+            blocks.remove(blocks.keySet().iterator().next());
         FutureTask<byte[]> reading = new FutureTask<>(() -> load(index));
         blocks.put(index, reading);
         Thread.ofVirtual().name("kelp-block").start(reading);

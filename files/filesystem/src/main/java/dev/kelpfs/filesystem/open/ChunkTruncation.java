@@ -21,9 +21,13 @@ final class ChunkTruncation {
             if (chunk.getOffset() + chunk.getSize() <= end) {
                 kept.add(chunk);
             } else if (chunk.getIsChunkManifest()) {
-                throw new IOException("a file with this many chunks can be truncated to 0, but not to " + end + " bytes");
+                throw new IOException(
+                        "a file with this many chunks can be truncated to 0, but not to " + end + " bytes");
             } else {
-                kept.add(chunk.toBuilder().setSize(end - chunk.getOffset()).clearETag().build());
+                kept.add(chunk.toBuilder()
+                        .setSize(end - chunk.getOffset())
+                        .clearETag()
+                        .build());
             }
         }
         return List.copyOf(kept);

@@ -42,6 +42,7 @@ public final class OpenFile {
     private long truncatedAt;
     /** Chunks that no entry references yet. */
     private List<FileChunk> written = List.of();
+
     private long size;
     private long newest;
     private boolean isChanged;
@@ -51,6 +52,7 @@ public final class OpenFile {
     private long minSize;
     /** Whether the filer may have committed the written chunks although no response arrived. */
     private boolean isOutcomeUnknown;
+
     private @Nullable BlockReader reader;
 
     private OpenFile(FileTree files, InstantSource clock, EntryPath path, Entry base, boolean isNew) {
@@ -66,7 +68,8 @@ public final class OpenFile {
     }
 
     /** Opens an existing file, first fetching its content if it is in remote storage. */
-    public static OpenFile existing(FileTree files, InstantSource clock, EntryPath path, Entry entry) throws IOException {
+    public static OpenFile existing(FileTree files, InstantSource clock, EntryPath path, Entry entry)
+            throws IOException {
         return new OpenFile(files, clock, path, files.fetch(path, entry), false);
     }
 
@@ -76,7 +79,15 @@ public final class OpenFile {
      * @param attributes its mode and owner
      */
     public static OpenFile create(FileTree files, InstantSource clock, EntryPath path, FuseAttributes attributes) {
-        return new OpenFile(files, clock, path, Entry.newBuilder().setName(path.name()).setAttributes(attributes).build(), true);
+        return new OpenFile(
+                files,
+                clock,
+                path,
+                Entry.newBuilder()
+                        .setName(path.name())
+                        .setAttributes(attributes)
+                        .build(),
+                true);
     }
 
     public synchronized EntryPath path() {
@@ -130,7 +141,9 @@ public final class OpenFile {
 
     /** Changes attributes such as the mode and timestamps. A later write updates the timestamps again. */
     public synchronized void change(UnaryOperator<FuseAttributes.Builder> change) {
-        base = base.toBuilder().setAttributes(change.apply(base.getAttributes().toBuilder())).build();
+        base = base.toBuilder()
+                .setAttributes(change.apply(base.getAttributes().toBuilder()))
+                .build();
         isChanged = true;
     }
 
@@ -194,15 +207,24 @@ public final class OpenFile {
 
     private void touch() {
         Instant now = clock.instant();
-        base = base.toBuilder().setAttributes(base.getAttributes().toBuilder()
-                .setMtime(now.getEpochSecond()).setMtimeNs(now.getNano()).setCtime(now.getEpochSecond()).setCtimeNs(now.getNano())).build();
+        base = base.toBuilder()
+                .setAttributes(base.getAttributes().toBuilder()
+                        .setMtime(now.getEpochSecond())
+                        .setMtimeNs(now.getNano())
+                        .setCtime(now.getEpochSecond())
+                        .setCtimeNs(now.getNano()))
+                .build();
         isChanged = true;
         reader = null;
     }
 
     private long nextTime() {
         Instant now = clock.instant();
-        if (newest == 0) newest = base.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
+        if (newest == 0)
+            newest = base.getChunksList().stream()
+                    .mapToLong(FileChunk::getModifiedTsNs)
+                    .max()
+                    .orElse(0);
         newest = Math.max(newest + 1, EpochNanos.of(now));
         return newest;
     }
@@ -228,7 +250,9 @@ public final class OpenFile {
 
     private void discardUnused(List<FileChunk> before, List<FileChunk> after) throws IOException {
         List<Optional<FileId>> used = after.stream().map(ChunkIds::of).toList();
-        List<FileChunk> unused = before.stream().filter(chunk -> !used.contains(ChunkIds.of(chunk))).toList();
+        List<FileChunk> unused = before.stream()
+                .filter(chunk -> !used.contains(ChunkIds.of(chunk)))
+                .toList();
         if (!unused.isEmpty() && !isOutcomeUnknown) files.discard(unused);
     }
 
@@ -289,16 +313,25 @@ public final class OpenFile {
             if (current.filter(EntryMode::isDirectory).isPresent()) {
                 throw new FilerException(Reason.IS_DIRECTORY, place + " is a directory");
             }
-            if (current.isEmpty() && !isEntirelyNew()) throw new FilerException(Reason.NOT_FOUND, place + " was deleted while it was open");
+            if (current.isEmpty() && !isEntirelyNew())
+                throw new FilerException(Reason.NOT_FOUND, place + " was deleted while it was open");
             Entry below = current.orElse(base);
-            Entry.Builder entry = below.toBuilder().setName(place.name()).setAttributes(attributes(below.getAttributes()));
+            Entry.Builder entry =
+                    below.toBuilder().setName(place.name()).setAttributes(attributes(below.getAttributes()));
             if (hasNewContent(below)) {
                 if (!below.getContent().isEmpty() && truncatedAt != 0) {
                     throw new FilerException(Reason.BUSY, place + " was replaced while it was open");
                 }
-                ContentAttributes.remove(entry).clearChunks().clearContent().clearRemoteEntry().addAllChunks(content(below));
-                long untruncatedSize = Math.max(Math.max(minSize, EntryContent.size(below)), EntryContent.extent(written));
-                entry.getAttributesBuilder().clearMd5().setFileSize(truncatedAt == Long.MAX_VALUE ? untruncatedSize : size);
+                ContentAttributes.remove(entry)
+                        .clearChunks()
+                        .clearContent()
+                        .clearRemoteEntry()
+                        .addAllChunks(content(below));
+                long untruncatedSize =
+                        Math.max(Math.max(minSize, EntryContent.size(below)), EntryContent.extent(written));
+                entry.getAttributesBuilder()
+                        .clearMd5()
+                        .setFileSize(truncatedAt == Long.MAX_VALUE ? untruncatedSize : size);
             }
             Entry whole = entry.build();
             changes.put(place, whole);

@@ -62,7 +62,11 @@ final class PieceStore {
             int offsetInPiece = (int) (offset + done - start);
             int copied = Math.min(count - done, MAX_PIECE_BYTES - offsetInPiece);
             if (offsetInPiece + copied > piece.length) {
-                piece = Arrays.copyOf(piece, Math.min(MAX_PIECE_BYTES, Math.max(INITIAL_BYTES, Math.max(offsetInPiece + copied, piece.length * 2))));
+                piece = Arrays.copyOf(
+                        piece,
+                        Math.min(
+                                MAX_PIECE_BYTES,
+                                Math.max(INITIAL_BYTES, Math.max(offsetInPiece + copied, piece.length * 2))));
             }
             System.arraycopy(data, from + done, piece, offsetInPiece, copied);
             length = Math.max(length, offsetInPiece + copied);
@@ -86,7 +90,8 @@ final class PieceStore {
         length = 0;
         WriteSpec terms = WriteSpec.of("", bytes).at(start).modified(newest.next());
         FutureTask<List<FileChunk>> task =
-                new FutureTask<>(() -> files.store(path, new ByteArrayInputStream(data, 0, bytes), terms).chunks());
+                new FutureTask<>(() -> files.store(path, new ByteArrayInputStream(data, 0, bytes), terms)
+                        .chunks());
         inFlight.add(task);
         Thread.ofVirtual().name("kelp-piece").start(task);
     }

@@ -1,11 +1,11 @@
 package dev.kelpfs.filesystem.remote;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.core.ConflictingStateException;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteStorage;
@@ -46,7 +46,8 @@ final class MountedStorages implements AutoCloseable {
         RemoteStorageMapping[] mapping = {RemoteStorageMapping.getDefaultInstance()};
         try {
             namespace.list(directory, NameRange.ALL, file -> {
-                if (file.getName().equals(RemoteMounts.MAPPING)) mapping[0] = parse(file, RemoteStorageMapping::parseFrom);
+                if (file.getName().equals(RemoteMounts.MAPPING))
+                    mapping[0] = parse(file, RemoteStorageMapping::parseFrom);
                 if (file.getName().endsWith(RemoteMounts.CONFIGURATION_SUFFIX)) {
                     RemoteConf definition = parse(file, RemoteConf::parseFrom);
                     found.put(definition.getName(), definition);
@@ -68,7 +69,9 @@ final class MountedStorages implements AutoCloseable {
         try {
             return parser.parse(file.getContent());
         } catch (InvalidProtocolBufferException corrupt) {
-            throw new IOException("cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + corrupt.getMessage(), corrupt);
+            throw new IOException(
+                    "cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + corrupt.getMessage(),
+                    corrupt);
         }
     }
 
@@ -84,7 +87,8 @@ final class MountedStorages implements AutoCloseable {
     synchronized RemoteStorage storage(String name) throws IOException {
         RemoteConf definition = definitions.get(name);
         if (definition == null) {
-            throw new ConflictingStateException("remote storage " + name + " is no longer configured; see remote.configure");
+            throw new ConflictingStateException(
+                    "remote storage " + name + " is no longer configured; see remote.configure");
         }
         RemoteStorage known = open.get(definition);
         if (known != null) return known;

@@ -76,7 +76,13 @@ final class RemoteFetch {
      * @param stallTimeout the time allowed to receive {@value #MIN_PROGRESS_BYTES} bytes
      */
     RemoteFetch(
-            Namespace namespace, StoreContext storeContext, RemoteStorage storage, Location location, EntryPath path, Entry file, Duration stallTimeout) {
+            Namespace namespace,
+            StoreContext storeContext,
+            RemoteStorage storage,
+            Location location,
+            EntryPath path,
+            Entry file,
+            Duration stallTimeout) {
         this.stallTimeout = stallTimeout;
         this.namespace = namespace;
         this.storeContext = storeContext;
@@ -102,7 +108,8 @@ final class RemoteFetch {
                 storeContext.threads().execute(() -> {
                     try {
                         List<FileChunk> chunks = fetch(piece);
-                        if (!pieces.get(piece).complete(chunks)) storeContext.writer().discard(chunks);
+                        if (!pieces.get(piece).complete(chunks))
+                            storeContext.writer().discard(chunks);
                     } catch (IOException | RuntimeException failed) {
                         pieces.get(piece).completeExceptionally(failed);
                         result.completeExceptionally(failed);
@@ -126,7 +133,8 @@ final class RemoteFetch {
         while (!slots.tryAcquire(count, stallTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
             long now = received.get();
             if (now - before < MIN_PROGRESS_BYTES) {
-                throw KelpException.unavailable(path + ": fetch aborted because " + location.storage() + " sent only " + (now - before) + " bytes in " + stallTimeout.toSeconds() + " seconds");
+                throw KelpException.unavailable(path + ": fetch aborted because " + location.storage() + " sent only "
+                        + (now - before) + " bytes in " + stallTimeout.toSeconds() + " seconds");
             }
             before = now;
         }
@@ -147,13 +155,17 @@ final class RemoteFetch {
     private List<FileChunk> fetch(int piece) throws IOException {
         long offset = (long) piece * pieceBytes;
         long length = Math.min(pieceBytes, bytes - offset);
-        WriteSpec terms = WriteSpec.of(file.getAttributes().getMime(), length).at(offset).withTtl(Ttl.NONE).withChunksOf(pieceBytes);
+        WriteSpec terms = WriteSpec.of(file.getAttributes().getMime(), length)
+                .at(offset)
+                .withTtl(Ttl.NONE)
+                .withChunksOf(pieceBytes);
         for (int attempt = 1; ; attempt++) {
             try (InputStream in = counted(openRemote(offset, length))) {
                 WrittenContent written = storeContext.writer().store(path, in, terms);
                 if (written.bytes() == length) return written.chunks();
                 storeContext.writer().discard(written.chunks());
-                throw new IOException(location.storage() + " sent " + written.bytes() + " of " + length + " bytes at offset " + offset);
+                throw new IOException(location.storage() + " sent " + written.bytes() + " of " + length
+                        + " bytes at offset " + offset);
             } catch (IOException failed) {
                 if (attempt == MAX_ATTEMPTS || result.isCompletedExceptionally()) throw failed;
             }
@@ -181,11 +193,12 @@ final class RemoteFetch {
 
     private InputStream openRemote(long offset, long length) throws IOException {
         try {
-            return storage.open(location.bucket(), location.key(), file.getRemoteEntry().getRemoteETag(), offset, length);
+            return storage.open(
+                    location.bucket(), location.key(), file.getRemoteEntry().getRemoteETag(), offset, length);
         } catch (IOException failed) {
             if (!RemoteStorages.isOutage(failed)) throw explained(failed);
-            KelpException unavailable =
-                    KelpException.unavailable("cannot read " + path + " from " + location.storage() + ": " + failed.getMessage());
+            KelpException unavailable = KelpException.unavailable(
+                    "cannot read " + path + " from " + location.storage() + ": " + failed.getMessage());
             unavailable.addSuppressed(failed);
             throw unavailable;
         }
@@ -197,8 +210,11 @@ final class RemoteFetch {
     private IOException explained(IOException failed) {
         try {
             Optional<RemoteObject> now = storage.find(location.bucket(), location.key());
-            if (now.filter(object -> object.etag().equals(file.getRemoteEntry().getRemoteETag())).isPresent()) return failed;
-            return new ConflictingStateException("content of " + path + " was " + (now.isEmpty() ? "deleted" : "replaced") + " in remote storage; run remote.meta.sync in weed shell to refresh the metadata");
+            if (now.filter(object -> object.etag().equals(file.getRemoteEntry().getRemoteETag()))
+                    .isPresent()) return failed;
+            return new ConflictingStateException(
+                    "content of " + path + " was " + (now.isEmpty() ? "deleted" : "replaced")
+                            + " in remote storage; run remote.meta.sync in weed shell to refresh the metadata");
         } catch (IOException unreachable) {
             return failed;
         }
@@ -211,12 +227,24 @@ final class RemoteFetch {
         }
         List<FileChunk> chunks = chunks(pieces.stream());
         try {
-            result.complete(namespace.edit(path, current -> {
-                boolean isSame = current.isPresent() && RemoteFiles.isRemoteOnly(current.get())
-                        && current.get().getRemoteEntry().getRemoteETag().equals(file.getRemoteEntry().getRemoteETag());
-                if (!isSame) throw new NamespaceException(Reason.PRECONDITION_FAILED, path + " was modified while it was being fetched");
-                return with(current.get(), chunks);
-            }, WriteOptions.DEFAULT).entry());
+            result.complete(namespace
+                    .edit(
+                            path,
+                            current -> {
+                                boolean isSame = current.isPresent()
+                                        && RemoteFiles.isRemoteOnly(current.get())
+                                        && current.get()
+                                                .getRemoteEntry()
+                                                .getRemoteETag()
+                                                .equals(file.getRemoteEntry().getRemoteETag());
+                                if (!isSame)
+                                    throw new NamespaceException(
+                                            Reason.PRECONDITION_FAILED,
+                                            path + " was modified while it was being fetched");
+                                return with(current.get(), chunks);
+                            },
+                            WriteOptions.DEFAULT)
+                    .entry());
         } catch (IOException unknown) {
             // The entry may now reference the chunks, so do not delete them.
             result.completeExceptionally(unknown);
@@ -225,11 +253,14 @@ final class RemoteFetch {
     }
 
     private Entry with(Entry current, List<FileChunk> chunks) {
-        Entry.Builder entry = current.toBuilder().addAllChunks(chunks)
+        Entry.Builder entry = current.toBuilder()
+                .addAllChunks(chunks)
                 .setRemoteEntry(RemoteEntry.newBuilder(current.getRemoteEntry()).setLastLocalSyncTsNs(nowNanos()));
         String etag = current.getRemoteEntry().getRemoteETag();
         // Preserve the file's ETag.
-        if (MD5.matcher(etag).matches()) entry.getAttributesBuilder().setMd5(ByteString.copyFrom(HexFormat.of().parseHex(etag)));
+        if (MD5.matcher(etag).matches())
+            entry.getAttributesBuilder()
+                    .setMd5(ByteString.copyFrom(HexFormat.of().parseHex(etag)));
         return entry.build();
     }
 
@@ -243,10 +274,10 @@ final class RemoteFetch {
             return result.get();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof ConflictingStateException state) throw state;
-            if (failed.getCause() instanceof KelpException unavailable && unavailable.reason() == KelpException.Reason.UNAVAILABLE) throw unavailable;
+            if (failed.getCause() instanceof KelpException unavailable
+                    && unavailable.reason() == KelpException.Reason.UNAVAILABLE) throw unavailable;
             Throwable cause = Objects.requireNonNull(failed.getCause());
-            throw new IOException(
-                    "failed to fetch " + path + " from remote storage: " + cause.getMessage(), cause);
+            throw new IOException("failed to fetch " + path + " from remote storage: " + cause.getMessage(), cause);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + path);

@@ -29,7 +29,8 @@ public final class RemoteFiles implements AutoCloseable {
      *
      * @param chunkBytes the default chunk size
      */
-    public record StoreContext(FileWriter writer, ChunkReader reader, int chunkBytes, InstantSource clock, Executor threads) {}
+    public record StoreContext(
+            FileWriter writer, ChunkReader reader, int chunkBytes, InstantSource clock, Executor threads) {}
 
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
     /** 64 TiB, which exceeds every provider's maximum object size. */
@@ -52,7 +53,8 @@ public final class RemoteFiles implements AutoCloseable {
      *
      * @param endpoints determines which addresses may be accessed
      */
-    public static RemoteFiles follow(Namespace namespace, ChangeLog log, StoreContext storeContext, EndpointPolicy endpoints) {
+    public static RemoteFiles follow(
+            Namespace namespace, ChangeLog log, StoreContext storeContext, EndpointPolicy endpoints) {
         RemoteFiles files = new RemoteFiles(namespace, storeContext, endpoints);
         files.storages.follow(log);
         return files;
@@ -83,23 +85,29 @@ public final class RemoteFiles implements AutoCloseable {
     }
 
     private RemoteFetch fetch(EntryPath path, Entry file) throws IOException {
-        Location location = storages.mounts().locate(path.toString(), file)
-                .orElseThrow(() -> new IOException(path + " is in remote storage, but no mount covers it; see remote.mount"));
+        Location location = storages.mounts()
+                .locate(path.toString(), file)
+                .orElseThrow(() ->
+                        new IOException(path + " is in remote storage, but no mount covers it; see remote.mount"));
         if (file.getRemoteEntry().getRemoteSize() > MAX_BYTES) {
-            throw new IOException(path + " is " + file.getRemoteEntry().getRemoteSize() + " bytes in remote storage; the fetch limit is " + MAX_BYTES);
+            throw new IOException(path + " is " + file.getRemoteEntry().getRemoteSize()
+                    + " bytes in remote storage; the fetch limit is " + MAX_BYTES);
         }
         RemoteStorage storage = storages.storage(location.storage());
         String key = path + "\n" + file.getRemoteEntry().getRemoteETag();
         RemoteFetch[] started = new RemoteFetch[1];
         RemoteFetch fetch = fetches.computeIfAbsent(
-                key, _ -> started[0] = new RemoteFetch(namespace, storeContext, storage, location, path, file, STALL_TIMEOUT));
-        if (started[0] != null) storeContext.threads.execute(() -> {
-            try {
-                fetch.run();
-            } finally {
-                fetches.remove(key, fetch);
-            }
-        });
+                key,
+                _ -> started[0] =
+                        new RemoteFetch(namespace, storeContext, storage, location, path, file, STALL_TIMEOUT));
+        if (started[0] != null)
+            storeContext.threads.execute(() -> {
+                try {
+                    fetch.run();
+                } finally {
+                    fetches.remove(key, fetch);
+                }
+            });
         return fetch;
     }
 

@@ -57,8 +57,10 @@ class RemoteFetchTest {
     private static final int CHUNK_BYTES = 200_000;
 
     private static Entry file(int bytes) {
-        return Entry.newBuilder().setName(PATH.name())
-                .setRemoteEntry(RemoteEntry.newBuilder().setStorageName("far").setRemoteSize(bytes)).build();
+        return Entry.newBuilder()
+                .setName(PATH.name())
+                .setRemoteEntry(RemoteEntry.newBuilder().setStorageName("far").setRemoteSize(bytes))
+                .build();
     }
 
     /** Assertions to run against a started fetch. */
@@ -72,22 +74,36 @@ class RemoteFetchTest {
      *
      * @param memory the memory budget for storing chunks
      */
-    private static void fetch(int bytes, RemoteStorage storage, ChunkMemory memory, Duration timeout, Check check) throws Exception {
+    private static void fetch(int bytes, RemoteStorage storage, ChunkMemory memory, Duration timeout, Check check)
+            throws Exception {
         MemoryStore store = new MemoryStore();
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
-        PathPlacement placement = new PathPlacement(() -> PathRules.NONE, path -> Optional.empty(), DefaultPlacement.NONE);
+        PathPlacement placement =
+                new PathPlacement(() -> PathRules.NONE, path -> Optional.empty(), DefaultPlacement.NONE);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 Namespace namespace = Namespace.open(
-                        store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
+                        store,
+                        log,
+                        InstantSource.system(),
+                        new BucketPaths(EntryPath.parse("/buckets")),
+                        () -> PathRules.NONE)) {
             namespace.create(PATH, file(bytes), WriteOptions.DEFAULT);
             Chunks chunks = new Chunks();
             FileWriter writer = new FileWriter(
-                    new ChunkWriter(chunks, memory, threads, new SecureRandom()), namespace, placement,
-                    new FileWriter.Settings(CHUNK_BYTES, 0, false), InstantSource.system());
+                    new ChunkWriter(chunks, memory, threads, new SecureRandom()),
+                    namespace,
+                    placement,
+                    new FileWriter.Settings(CHUNK_BYTES, 0, false),
+                    InstantSource.system());
             ChunkReader reader = new ChunkReader(chunks, new ChunkMemory(ENOUGH_MEMORY), threads);
             RemoteFetch fetch = new RemoteFetch(
-                    namespace, new RemoteFiles.StoreContext(writer, reader, CHUNK_BYTES, InstantSource.system(), threads), storage,
-                    new Location("far", "b", "film"), PATH, file(bytes), timeout);
+                    namespace,
+                    new RemoteFiles.StoreContext(writer, reader, CHUNK_BYTES, InstantSource.system(), threads),
+                    storage,
+                    new Location("far", "b", "film"),
+                    PATH,
+                    file(bytes),
+                    timeout);
             threads.execute(fetch::run);
             check.run(fetch, reader);
         }
@@ -97,14 +113,23 @@ class RemoteFetchTest {
     @Test
     void abortsStalledFetch() throws Exception {
         CountDownLatch done = new CountDownLatch(1);
-        fetch(50 << 20, new TricklingStorage(done), new ChunkMemory(ENOUGH_MEMORY), Duration.ofMillis(100), (fetch, reader) -> {
-            try {
-                assertThatThrownBy(fetch::await).hasMessageContaining("far").isInstanceOfSatisfying(
-                        KelpException.class, failed -> assertThat(failed.reason()).isEqualTo(KelpException.Reason.UNAVAILABLE));
-            } finally {
-                done.countDown();
-            }
-        });
+        fetch(
+                50 << 20,
+                new TricklingStorage(done),
+                new ChunkMemory(ENOUGH_MEMORY),
+                Duration.ofMillis(100),
+                (fetch, reader) -> {
+                    try {
+                        assertThatThrownBy(fetch::await)
+                                .hasMessageContaining("far")
+                                .isInstanceOfSatisfying(
+                                        KelpException.class,
+                                        failed -> assertThat(failed.reason())
+                                                .isEqualTo(KelpException.Reason.UNAVAILABLE));
+                    } finally {
+                        done.countDown();
+                    }
+                });
     }
 
     /**
@@ -117,16 +142,23 @@ class RemoteFetchTest {
         ChunkMemory memory = new ChunkMemory(128 << 10);
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch done = new CountDownLatch(1);
-        FutureTask<?> other = new FutureTask<>(() -> new ChunkWriter(new Chunks(), memory, Runnable::run, new SecureRandom())
-                .write(blockingStream(started, done), WritePlan.of(Placement.DEFAULT, 1)));
+        FutureTask<?> other =
+                new FutureTask<>(() -> new ChunkWriter(new Chunks(), memory, Runnable::run, new SecureRandom())
+                        .write(blockingStream(started, done), WritePlan.of(Placement.DEFAULT, 1)));
         Thread.ofVirtual().start(other);
         try {
             started.await();
             fetch(content.length, new FullStorage(content), memory, Duration.ofMinutes(1), (fetch, reader) -> {
                 Entry fetched = fetch.await();
-                assertThat(reader.open(fetched.getChunksList(), 0, content.length).readAllBytes()).isEqualTo(content);
-                assertThat(fetch.open(0, content.length).readAllBytes()).as("a reader of the in-progress fetch").isEqualTo(content);
-                assertThat(fetched.getChunksCount()).as("the two pieces were split").isGreaterThan(2);
+                assertThat(reader.open(fetched.getChunksList(), 0, content.length)
+                                .readAllBytes())
+                        .isEqualTo(content);
+                assertThat(fetch.open(0, content.length).readAllBytes())
+                        .as("a reader of the in-progress fetch")
+                        .isEqualTo(content);
+                assertThat(fetched.getChunksCount())
+                        .as("the two pieces were split")
+                        .isGreaterThan(2);
             });
         } finally {
             done.countDown();

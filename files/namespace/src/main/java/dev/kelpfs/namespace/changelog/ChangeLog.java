@@ -39,6 +39,7 @@ public final class ChangeLog {
     static final ByteString SIGNATURE_KEY = ByteString.copyFromUtf8("filer.store.id");
     /** Key of the latest dropped event's timestamp, stored in decimal. */
     private static final ByteString DROPPED_UNTIL_KEY = ByteString.copyFromUtf8("kelp.events-forgotten");
+
     private static final long LOST_NANOS = 1_000_000_000;
     private static final int EVENTS_PER_PAGE = 1000;
 
@@ -50,6 +51,7 @@ public final class ChangeLog {
     private volatile long droppedUntilNanos;
     /** Actions to run after changes in a directory. */
     private final Map<String, List<Runnable>> watched = new ConcurrentHashMap<>();
+
     private final OpenUploads uploads = new OpenUploads();
     private final DroppedCollections dropped = new DroppedCollections();
     private final EntryVersions versions;
@@ -58,6 +60,7 @@ public final class ChangeLog {
     private final LogEpochs epochs;
     /** Whether upload records from a previous run may exist. */
     private volatile boolean hasOldUploads;
+
     private volatile boolean isShared;
     /** The reason changes are rejected, or empty if they are accepted. */
     private volatile String rejection = "";
@@ -71,28 +74,41 @@ public final class ChangeLog {
         this.moves = new PendingRenames(store);
         this.epochs = epochs;
         this.commits = new GroupCommit(
-                store, clock, signature, uploads, versions, renamed, moves, epochs.openedNanos(), store.lastNumber(Journal.EVENTS));
+                store,
+                clock,
+                signature,
+                uploads,
+                versions,
+                renamed,
+                moves,
+                epochs.openedNanos(),
+                store.lastNumber(Journal.EVENTS));
         store.read(Journal.UPLOADS, 0, record -> hasOldUploads = uploads.restore(record));
     }
 
     /** Opens the log of a store. A new store gets a random signature. */
     public static ChangeLog open(EntryStore store, InstantSource clock, RandomGenerator random) throws IOException {
         Optional<ByteString> known = store.value(SIGNATURE_KEY);
-        int signature = known.isPresent() ? known.get().asReadOnlyByteBuffer().getInt() : random.nextInt(1, Integer.MAX_VALUE);
+        int signature =
+                known.isPresent() ? known.get().asReadOnlyByteBuffer().getInt() : random.nextInt(1, Integer.MAX_VALUE);
         if (known.isEmpty()) {
-            ByteString value = ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, signature));
+            ByteString value =
+                    ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, signature));
             store.apply(List.of(new StoreChange.PutValue(SIGNATURE_KEY, value)));
         }
         // Continue after the last event in case the clock went backwards. Events lost in a power failure had later
         // timestamps that other filers may know, so those must not be reused.
         long now = GroupCommit.nanos(clock.instant());
-        long droppedUntil = store.value(DROPPED_UNTIL_KEY).map(value -> Long.parseLong(value.toStringUtf8())).orElse(0L);
+        long droppedUntil = store.value(DROPPED_UNTIL_KEY)
+                .map(value -> Long.parseLong(value.toStringUtf8()))
+                .orElse(0L);
         // Applies even if all events were dropped. Earlier timestamps would make the other filers appear to have been
         // offline too long.
         long last = Math.max(droppedUntil, LogEpochs.latestNanos(store));
         for (Journal journal : Journal.values()) last = Math.max(last, store.lastNumber(journal));
         long opened = LogEpochs.nextNanos(store, last < now ? now : last + LOST_NANOS);
-        ChangeLog log = new ChangeLog(store, clock, signature, LogEpochs.open(store, random.nextLong(1, Long.MAX_VALUE), opened));
+        ChangeLog log = new ChangeLog(
+                store, clock, signature, LogEpochs.open(store, random.nextLong(1, Long.MAX_VALUE), opened));
         if (log.recordsVersions()) {
             store.apply(List.of(log.epochs.record()));
             store.sync();
@@ -232,7 +248,8 @@ public final class ChangeLog {
         Set<FileId> stored = uploads.end(transaction);
         // Do this before the commit, because a bucket with that name could be created right after it.
         for (DataDeletion deletion : transaction.unneeded) {
-            if (!deletion.getCollection().isEmpty()) dropped.add(deletion.getCollection(), GroupCommit.nanos(clock.instant()));
+            if (!deletion.getCollection().isEmpty())
+                dropped.add(deletion.getCollection(), GroupCommit.nanos(clock.instant()));
         }
         List<SubscribeMetadataResponse> events = commits.commit(transaction);
         uploads.ended(stored);
@@ -271,9 +288,14 @@ public final class ChangeLog {
     public void discardUploads(long appliedNanos) throws IOException {
         if (!hasOldUploads || appliedNanos < openedNanos()) return;
         List<FileChunk> chunks = new ArrayList<>();
-        store.read(Journal.UPLOADS, 0, record -> record.number() <= openedNanos() && chunks.addAll(OpenUploads.chunks(record)));
+        store.read(
+                Journal.UPLOADS,
+                0,
+                record -> record.number() <= openedNanos() && chunks.addAll(OpenUploads.chunks(record)));
         if (!chunks.isEmpty()) {
-            LOG.info("deleting {} orphaned chunks that were stored without an entry before the last shutdown", chunks.size());
+            LOG.info(
+                    "deleting {} orphaned chunks that were stored without an entry before the last shutdown",
+                    chunks.size());
         }
         StoreTransaction change = begin();
         change.deleteData(chunks);
@@ -336,7 +358,10 @@ public final class ChangeLog {
      * servers in one process may watch the same directory.
      */
     public void watch(EntryPath directory, Runnable action) {
-        watched.merge(directory.toString(), List.of(action), (before, more) -> Stream.concat(before.stream(), more.stream()).toList());
+        watched.merge(
+                directory.toString(),
+                List.of(action),
+                (before, more) -> Stream.concat(before.stream(), more.stream()).toList());
     }
 
     private void publish(SubscribeMetadataResponse event) {

@@ -23,7 +23,11 @@ public final class DroppedCollections {
     /** Pending deletions by collection name, completed when the data is gone. */
     private final ConcurrentMap<String, CompletableFuture<Void>> pending = new ConcurrentHashMap<>();
     /** When each collection was last dropped, in nanoseconds since the epoch. */
-    private final Cache<String, Long> dropTimes = Caffeine.newBuilder().maximumSize(MAX_DROP_TIMES).executor(Runnable::run).build();
+    private final Cache<String, Long> dropTimes = Caffeine.newBuilder()
+            .maximumSize(MAX_DROP_TIMES)
+            .executor(Runnable::run)
+            .build();
+
     private volatile boolean isFollowed;
 
     DroppedCollections() {}
@@ -75,7 +79,8 @@ public final class DroppedCollections {
             return false;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the data of deleted bucket " + name + " to be removed");
+            throw new InterruptedIOException(
+                    "interrupted while waiting for the data of deleted bucket " + name + " to be removed");
         } catch (ExecutionException impossible) {
             throw new IllegalStateException("deletion unexpectedly completed with an exception", impossible);
         }

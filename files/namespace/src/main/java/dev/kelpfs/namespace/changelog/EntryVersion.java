@@ -28,7 +28,10 @@ public record EntryVersion(long nanos, int signature) implements Comparable<Entr
 
     /** Encodes the version in 12 bytes: time i64, signature i32, big-endian. */
     ByteString encode() {
-        return ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(nanos).putInt(signature).flip());
+        return ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                .putLong(nanos)
+                .putInt(signature)
+                .flip());
     }
 
     static EntryVersion decode(ByteString stored) {

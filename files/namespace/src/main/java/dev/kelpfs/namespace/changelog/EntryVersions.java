@@ -62,12 +62,14 @@ final class EntryVersions {
     }
 
     /** Adds the versions of the paths in an event. */
-    void add(SubscribeMetadataResponse event, StoreTransaction transaction, List<StoreChange> changes) throws IOException {
+    void add(SubscribeMetadataResponse event, StoreTransaction transaction, List<StoreChange> changes)
+            throws IOException {
         if (!isRecording) return;
         EntryVersion local = new EntryVersion(event.getTsNs(), signature);
         for (EntryPath path : EventPaths.of(event)) {
             if (transaction.unversioned.contains(path)) continue;
-            EntryVersion version = transaction.replicated.isEmpty() ? local : replicated(transaction.replicated.get(), path, local);
+            EntryVersion version =
+                    transaction.replicated.isEmpty() ? local : replicated(transaction.replicated.get(), path, local);
             if (version.equals(EntryVersion.NONE)) continue;
             changes.add(new StoreChange.PutValue(key(path), version.encode()));
             addLink(event.getEventNotification().getOldEntry().getHardLinkId(), version, changes);
@@ -84,7 +86,8 @@ final class EntryVersions {
      * Returns the version of a path in a replicated change. A parent created implicitly for a replicated entry must not
      * supersede another filer's copy.
      */
-    private EntryVersion replicated(StoreTransaction.Replicated change, EntryPath path, EntryVersion local) throws IOException {
+    private EntryVersion replicated(StoreTransaction.Replicated change, EntryPath path, EntryVersion local)
+            throws IOException {
         if (path.equals(change.path())) return change.version();
         return of(path).equals(EntryVersion.NONE) ? EntryVersion.NONE : local;
     }
@@ -116,7 +119,8 @@ final class EntryVersions {
 
     private static ByteString key(byte[] named) {
         try {
-            return PREFIX.concat(ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(named), 0, HASH_BYTES));
+            return PREFIX.concat(
+                    ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(named), 0, HASH_BYTES));
         } catch (NoSuchAlgorithmException missing) {
             throw new IllegalStateException("SHA-256 is not available", missing);
         }

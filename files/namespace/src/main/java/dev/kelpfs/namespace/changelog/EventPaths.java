@@ -14,8 +14,11 @@ public final class EventPaths {
     public static Set<EntryPath> of(SubscribeMetadataResponse event) {
         EventNotification change = event.getEventNotification();
         Set<EntryPath> paths = new LinkedHashSet<>();
-        if (change.hasNewEntry()) paths.add(EntryPath.of(change.getNewParentPath(), change.getNewEntry().getName()));
-        if (change.hasOldEntry()) paths.add(EntryPath.of(event.getDirectory(), change.getOldEntry().getName()));
+        if (change.hasNewEntry())
+            paths.add(
+                    EntryPath.of(change.getNewParentPath(), change.getNewEntry().getName()));
+        if (change.hasOldEntry())
+            paths.add(EntryPath.of(event.getDirectory(), change.getOldEntry().getName()));
         return paths;
     }
 }

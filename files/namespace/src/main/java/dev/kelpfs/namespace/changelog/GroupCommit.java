@@ -42,6 +42,7 @@ final class GroupCommit {
     private final Queue<PendingCommit> queue = new ConcurrentLinkedQueue<>();
     /** Whether a thread is currently writing a group. */
     private final AtomicBoolean hasWriter = new AtomicBoolean();
+
     private final ReentrantLock writing = new ReentrantLock();
     /** The latest assigned timestamp. */
     @GuardedBy("writing")
@@ -50,6 +51,7 @@ final class GroupCommit {
     private volatile long committedNanos;
     /** Timestamp of the latest event. Transactions without events may be later. */
     private volatile long eventNanos;
+
     private final Object eventMonitor = new Object();
     private final RecentEvents recent;
 
@@ -59,8 +61,15 @@ final class GroupCommit {
      * @param openedNanos the log's start position, which is later than all previously assigned timestamps
      */
     GroupCommit(
-            EntryStore store, InstantSource clock, int signature, OpenUploads uploads, EntryVersions versions, RenamedData renamed,
-            PendingRenames moves, long openedNanos, long lastEventNanos) {
+            EntryStore store,
+            InstantSource clock,
+            int signature,
+            OpenUploads uploads,
+            EntryVersions versions,
+            RenamedData renamed,
+            PendingRenames moves,
+            long openedNanos,
+            long lastEventNanos) {
         this.store = store;
         this.clock = clock;
         this.signature = signature;
@@ -85,7 +94,10 @@ final class GroupCommit {
         final List<StoreChange> changes = new ArrayList<>();
         /** Released when the transaction is done or its thread must write the next group. */
         final Semaphore wakeUps = new Semaphore(0);
-        @Nullable IOException failure;
+
+        @Nullable
+        IOException failure;
+
         volatile boolean done;
 
         PendingCommit(StoreTransaction transaction) {
@@ -189,8 +201,9 @@ final class GroupCommit {
     long settledRenameNanos(EntryPath path) throws IOException {
         writing.lock();
         try {
-            return moves.nanosOf(path).orElseThrow(
-                    () -> new IOException("the store has not confirmed the outcome of a directory rename affecting " + path));
+            return moves.nanosOf(path)
+                    .orElseThrow(() -> new IOException(
+                            "the store has not confirmed the outcome of a directory rename affecting " + path));
         } finally {
             writing.unlock();
         }
@@ -220,7 +233,9 @@ final class GroupCommit {
         boolean durable = false;
         renamed.beginGroup();
         try {
-            for (int changes = 0; changes < MAX_CHANGES_PER_GROUP; changes += group.getLast().changes.size()) {
+            for (int changes = 0;
+                    changes < MAX_CHANGES_PER_GROUP;
+                    changes += group.getLast().changes.size()) {
                 PendingCommit next = queue.poll();
                 if (next == null) break;
                 group.add(next);
@@ -301,7 +316,8 @@ final class GroupCommit {
         }
         if (transaction.move.isPresent()) {
             long event = waiting.events.getLast().getTsNs();
-            changes.add(new StoreChange.Append(Journal.MOVES, event, transaction.move.get().toByteString()));
+            changes.add(new StoreChange.Append(
+                    Journal.MOVES, event, transaction.move.get().toByteString()));
             moves.begin(event, transaction.move.get());
         }
     }

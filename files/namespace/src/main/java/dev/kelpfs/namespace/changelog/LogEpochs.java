@@ -36,7 +36,8 @@ final class LogEpochs {
      * @param id a random, nonzero id for the current start
      */
     static LogEpochs open(EntryStore store, long id, long openedNanos) throws IOException {
-        return new LogEpochs(LogStart.newBuilder().setId(id).setOpenedNs(openedNanos).build(), read(store));
+        return new LogEpochs(
+                LogStart.newBuilder().setId(id).setOpenedNs(openedNanos).build(), read(store));
     }
 
     /**
@@ -68,7 +69,10 @@ final class LogEpochs {
 
     private static List<LogStart> read(EntryStore store) throws IOException {
         Optional<ByteString> saved = store.value(KEY);
-        return saved.isEmpty() ? List.of() : List.copyOf(dev.kelpfs.wire.kelp.LogEpochs.parseFrom(saved.get()).getStartsList());
+        return saved.isEmpty()
+                ? List.of()
+                : List.copyOf(
+                        dev.kelpfs.wire.kelp.LogEpochs.parseFrom(saved.get()).getStartsList());
     }
 
     /** Returns the change that records this start. It must be durable before any position is given to another filer. */
@@ -76,7 +80,12 @@ final class LogEpochs {
         List<LogStart> all = new ArrayList<>(starts);
         all.add(current);
         starts = List.copyOf(all.subList(Math.max(0, all.size() - MAX_STARTS), all.size()));
-        return new StoreChange.PutValue(KEY, dev.kelpfs.wire.kelp.LogEpochs.newBuilder().addAllStarts(starts).build().toByteString());
+        return new StoreChange.PutValue(
+                KEY,
+                dev.kelpfs.wire.kelp.LogEpochs.newBuilder()
+                        .addAllStarts(starts)
+                        .build()
+                        .toByteString());
     }
 
     long current() {
@@ -97,7 +106,8 @@ final class LogEpochs {
         long nanos = Math.min(position.nanos(), current.getOpenedNs());
         // An unknown start either belongs to a copy of this store, after it was copied, or is older than everything in
         // a full list.
-        boolean isLater = starts.size() >= MAX_STARTS && starts.stream().noneMatch(start -> start.getId() == position.start());
+        boolean isLater =
+                starts.size() >= MAX_STARTS && starts.stream().noneMatch(start -> start.getId() == position.start());
         for (LogStart start : starts) {
             if (isLater) nanos = Math.min(nanos, start.getOpenedNs());
             isLater |= start.getId() == position.start();

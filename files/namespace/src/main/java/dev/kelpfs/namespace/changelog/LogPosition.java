@@ -21,7 +21,8 @@ public record LogPosition(long nanos, long start) {
     /** Decodes a position. Earlier releases did not store the start. */
     public static LogPosition decode(ByteString bytes) {
         String[] parts = bytes.toStringUtf8().split(" ");
-        return new LogPosition(Long.parseLong(parts[0]), parts.length == 1 ? 0 : HexFormat.fromHexDigitsToLong(parts[1]));
+        return new LogPosition(
+                Long.parseLong(parts[0]), parts.length == 1 ? 0 : HexFormat.fromHexDigitsToLong(parts[1]));
     }
 
     /** Returns whether this position should replace an earlier one from the same log. */

@@ -59,7 +59,10 @@ final class OpenUploads {
     StoreChange begin(FileId id, long number) {
         records.put(id, number);
         FileChunk chunk = FileChunk.newBuilder().setFileId(id.toString()).build();
-        return new StoreChange.Append(Journal.UPLOADS, number, DataDeletion.newBuilder().addChunks(chunk).build().toByteString());
+        return new StoreChange.Append(
+                Journal.UPLOADS,
+                number,
+                DataDeletion.newBuilder().addChunks(chunk).build().toByteString());
     }
 
     /**
@@ -94,7 +97,8 @@ final class OpenUploads {
     }
 
     private void addOpen(List<FileChunk> chunks, Set<FileId> ids) {
-        for (FileChunk chunk : chunks) ChunkIds.of(chunk).filter(records::containsKey).ifPresent(ids::add);
+        for (FileChunk chunk : chunks)
+            ChunkIds.of(chunk).filter(records::containsKey).ifPresent(ids::add);
     }
 
     /** Stops tracking chunks after the commit that removed their records. */

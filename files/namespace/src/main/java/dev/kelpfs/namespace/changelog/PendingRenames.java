@@ -79,7 +79,10 @@ public final class PendingRenames {
 
     /** Returns the current path of an entry that was below the old path of a pending rename. */
     public Optional<EntryPath> currentPathOf(EntryPath path) {
-        return moves.values().stream().filter(move -> path.isBelow(move.from)).map(move -> path.moved(move.from, move.to)).findFirst();
+        return moves.values().stream()
+                .filter(move -> path.isBelow(move.from))
+                .map(move -> path.moved(move.from, move.to))
+                .findFirst();
     }
 
     /** Registers a rename before its commit, so that no reader sees a renamed directory that is not tracked here. */

@@ -17,6 +17,7 @@ final class RecentEvents {
     private final Deque<SubscribeMetadataResponse> events = new ArrayDeque<>();
     /** All events after this time are cached. */
     private long afterNanos;
+
     private long bytes;
 
     /**

@@ -28,6 +28,7 @@ import java.util.Set;
 public final class RenamedData {
     /** Placeholder for additional unrecorded paths, which means the data must be kept. */
     public static final String MORE = "";
+
     private static final ByteString PREFIX = ByteString.copyFromUtf8("kelp.d.");
     private static final int ID_BYTES = Integer.BYTES + Long.BYTES + Integer.BYTES;
     private static final int MAX_PATHS = 64;
@@ -74,7 +75,8 @@ public final class RenamedData {
         Map<ByteString, String> oldPaths = new HashMap<>();
         for (SubscribeMetadataResponse.Builder event : transaction.events) {
             EventNotification change = event.getEventNotification();
-            String old = EntryPath.of(event.getDirectory(), change.getOldEntry().getName()).toString();
+            String old = EntryPath.of(event.getDirectory(), change.getOldEntry().getName())
+                    .toString();
             // An entry replaced in place either keeps its data or drops it.
             if (transaction.events.size() == 1 && old.equals(newPath(change))) continue;
             for (FileChunk chunk : change.getOldEntry().getChunksList()) oldPaths.put(key(chunk), old);
@@ -84,15 +86,18 @@ public final class RenamedData {
                 EventNotification change = event.getEventNotification();
                 for (FileChunk chunk : change.getNewEntry().getChunksList()) {
                     String old = oldPaths.get(key(chunk));
-                    if (old != null && !old.equals(newPath(change))) add(key(chunk), List.of(old, newPath(change)), moved);
+                    if (old != null && !old.equals(newPath(change)))
+                        add(key(chunk), List.of(old, newPath(change)), moved);
                 }
             }
         }
-        for (Map.Entry<ByteString, Set<String>> each : moved.entrySet()) record(each.getKey(), each.getValue(), changes);
+        for (Map.Entry<ByteString, Set<String>> each : moved.entrySet())
+            record(each.getKey(), each.getValue(), changes);
     }
 
     private static void add(ByteString key, List<String> paths, Map<ByteString, Set<String>> moved) {
-        if (!key.isEmpty()) moved.computeIfAbsent(key, first -> new LinkedHashSet<>()).addAll(paths);
+        if (!key.isEmpty())
+            moved.computeIfAbsent(key, first -> new LinkedHashSet<>()).addAll(paths);
     }
 
     private void record(ByteString key, Set<String> paths, List<StoreChange> changes) throws IOException {
@@ -116,7 +121,10 @@ public final class RenamedData {
     }
 
     private static String newPath(EventNotification change) {
-        return change.hasNewEntry() ? EntryPath.of(change.getNewParentPath(), change.getNewEntry().getName()).toString() : "";
+        return change.hasNewEntry()
+                ? EntryPath.of(change.getNewParentPath(), change.getNewEntry().getName())
+                        .toString()
+                : "";
     }
 
     /**
@@ -128,7 +136,10 @@ public final class RenamedData {
     }
 
     private static ByteString key(FileId id) {
-        ByteBuffer bytes = ByteBuffer.allocate(ID_BYTES).putInt(id.volume().bits()).putLong(id.key().bits()).putInt(id.cookie().bits());
+        ByteBuffer bytes = ByteBuffer.allocate(ID_BYTES)
+                .putInt(id.volume().bits())
+                .putLong(id.key().bits())
+                .putInt(id.cookie().bits());
         return PREFIX.concat(ByteString.copyFrom(bytes.flip()));
     }
 }

@@ -40,6 +40,7 @@ public final class StoreTransaction {
     Optional<Replicated> replicated = Optional.empty();
     /** This transaction's events get timestamps later than this. */
     long afterNanos;
+
     final Set<EntryPath> unversioned = new HashSet<>();
     List<FileChunk> renamedChunks = List.of();
     List<String> renamedPaths = List.of();
@@ -73,21 +74,37 @@ public final class StoreTransaction {
     /** Writes a new entry and emits an event. */
     public void create(EntryPath path, Entry entry, Origin origin) {
         put(path, entry);
-        announce(path, origin, EventNotification.newBuilder()
-                .setNewEntry(entry).setNewParentPath(path.parent().toString()).setDeleteChunks(true));
+        announce(
+                path,
+                origin,
+                EventNotification.newBuilder()
+                        .setNewEntry(entry)
+                        .setNewParentPath(path.parent().toString())
+                        .setDeleteChunks(true));
     }
 
     /** Writes an implicitly created parent directory and emits an event. */
     public void createParent(EntryPath path, Entry entry, Origin origin) {
         put(path, entry);
-        announce(path, origin.ofSideEffect(), EventNotification.newBuilder().setNewEntry(entry).setNewParentPath(path.parent().toString()));
+        announce(
+                path,
+                origin.ofSideEffect(),
+                EventNotification.newBuilder()
+                        .setNewEntry(entry)
+                        .setNewParentPath(path.parent().toString()));
     }
 
     /** Replaces an entry and emits an event with both the old and new entry. */
     public void replace(EntryPath path, Entry old, Entry entry, Origin origin) {
         put(path, entry);
-        announce(path, origin, EventNotification.newBuilder()
-                .setOldEntry(old).setNewEntry(entry).setNewParentPath(path.parent().toString()).setDeleteChunks(true));
+        announce(
+                path,
+                origin,
+                EventNotification.newBuilder()
+                        .setOldEntry(old)
+                        .setNewEntry(entry)
+                        .setNewParentPath(path.parent().toString())
+                        .setDeleteChunks(true));
     }
 
     private void put(EntryPath path, Entry entry) {
@@ -125,10 +142,13 @@ public final class StoreTransaction {
     }
 
     private void announceMove(EntryPath from, EntryPath to, Entry entry, Entry moved, Origin origin) {
-        announce(from, origin, EventNotification.newBuilder()
-                .setOldEntry(entry.toBuilder().setName(from.name()))
-                .setNewEntry(moved.toBuilder().setName(to.name()))
-                .setNewParentPath(to.parent().toString()));
+        announce(
+                from,
+                origin,
+                EventNotification.newBuilder()
+                        .setOldEntry(entry.toBuilder().setName(from.name()))
+                        .setNewEntry(moved.toBuilder().setName(to.name()))
+                        .setNewParentPath(to.parent().toString()));
     }
 
     /**
@@ -193,12 +213,17 @@ public final class StoreTransaction {
      */
     public void deleteData(EntryPath path, Collection<FileChunk> chunks, Collection<FileChunk> kept) {
         if (chunks.isEmpty()) return;
-        unneeded.add(DataDeletion.newBuilder().setPath(path.toString()).addAllChunks(chunks).addAllKept(kept).build());
+        unneeded.add(DataDeletion.newBuilder()
+                .setPath(path.toString())
+                .addAllChunks(chunks)
+                .addAllKept(kept)
+                .build());
     }
 
     /** Schedules the deletion of data that no entry ever referenced. */
     public void deleteData(Collection<FileChunk> chunks) {
-        if (!chunks.isEmpty()) unneeded.add(DataDeletion.newBuilder().addAllChunks(chunks).build());
+        if (!chunks.isEmpty())
+            unneeded.add(DataDeletion.newBuilder().addAllChunks(chunks).build());
     }
 
     /** Records that data is about to be stored under an id, for an entry that will be written later. */
@@ -220,6 +245,8 @@ public final class StoreTransaction {
     private void announce(EntryPath path, Origin origin, EventNotification.Builder event) {
         if (path.isBelow(EVENT_FILES) || path.equals(EVENT_FILES)) return;
         event.addAllSignatures(origin.signatures()).setIsFromOtherCluster(origin.fromOtherCluster());
-        events.add(SubscribeMetadataResponse.newBuilder().setDirectory(path.parent().toString()).setEventNotification(event));
+        events.add(SubscribeMetadataResponse.newBuilder()
+                .setDirectory(path.parent().toString())
+                .setEventNotification(event));
     }
 }

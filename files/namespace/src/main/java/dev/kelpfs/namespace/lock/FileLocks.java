@@ -69,7 +69,9 @@ public final class FileLocks {
     /** Finds a conflicting lock held by another owner. */
     public synchronized Optional<PosixLockRange> conflict(String file, PosixLockRange wanted) {
         expireSessions();
-        return files.getOrDefault(file, List.of()).stream().filter(lock -> conflicts(lock, wanted)).findFirst();
+        return files.getOrDefault(file, List.of()).stream()
+                .filter(lock -> conflicts(lock, wanted))
+                .findFirst();
     }
 
     /** Releases all of an owner's locks on a file that are of the same kind as the given one. */
@@ -93,7 +95,8 @@ public final class FileLocks {
         List<PosixLockRange> locks = files.computeIfAbsent(file, none -> new ArrayList<>());
         locks.removeIf(lock -> lock.getSid() == session);
         for (PosixLockRange lock : held) {
-            if (locks.size() < MAX_LOCKS_PER_FILE && locks.stream().noneMatch(existing -> conflicts(existing, lock))) put(locks, lock);
+            if (locks.size() < MAX_LOCKS_PER_FILE && locks.stream().noneMatch(existing -> conflicts(existing, lock)))
+                put(locks, lock);
         }
         if (locks.isEmpty()) files.remove(file);
     }
@@ -119,8 +122,10 @@ public final class FileLocks {
         for (Iterator<PosixLockRange> each = locks.iterator(); each.hasNext(); ) {
             PosixLockRange lock = each.next();
             if (!hasSameOwner(lock, merged) || lock.getType() != merged.getType()) continue;
-            if (lock.getEnd() + 1 == merged.getStart() && lock.getEnd() != -1) merged = merged.toBuilder().setStart(lock.getStart()).build();
-            else if (merged.getEnd() + 1 == lock.getStart() && merged.getEnd() != -1) merged = merged.toBuilder().setEnd(lock.getEnd()).build();
+            if (lock.getEnd() + 1 == merged.getStart() && lock.getEnd() != -1)
+                merged = merged.toBuilder().setStart(lock.getStart()).build();
+            else if (merged.getEnd() + 1 == lock.getStart() && merged.getEnd() != -1)
+                merged = merged.toBuilder().setEnd(lock.getEnd()).build();
             else continue;
             each.remove();
         }
@@ -135,23 +140,29 @@ public final class FileLocks {
             if (Long.compareUnsigned(lock.getStart(), range.getStart()) < 0) {
                 rest.add(lock.toBuilder().setEnd(range.getStart() - 1).build());
             }
-            if (Long.compareUnsigned(lock.getEnd(), range.getEnd()) > 0) rest.add(lock.toBuilder().setStart(range.getEnd() + 1).build());
+            if (Long.compareUnsigned(lock.getEnd(), range.getEnd()) > 0)
+                rest.add(lock.toBuilder().setStart(range.getEnd() + 1).build());
             return true;
         });
         locks.addAll(rest);
     }
 
     private static boolean conflicts(PosixLockRange lock, PosixLockRange other) {
-        return lock.getIsFlock() == other.getIsFlock() && !hasSameOwner(lock, other) && overlap(lock, other)
+        return lock.getIsFlock() == other.getIsFlock()
+                && !hasSameOwner(lock, other)
+                && overlap(lock, other)
                 && (lock.getType() == WRITE || other.getType() == WRITE);
     }
 
     private static boolean hasSameOwner(PosixLockRange lock, PosixLockRange other) {
-        return lock.getIsFlock() == other.getIsFlock() && lock.getSid() == other.getSid() && lock.getOwner() == other.getOwner();
+        return lock.getIsFlock() == other.getIsFlock()
+                && lock.getSid() == other.getSid()
+                && lock.getOwner() == other.getOwner();
     }
 
     /** Returns whether two ranges overlap. Both bounds are inclusive and unsigned. */
     private static boolean overlap(PosixLockRange one, PosixLockRange other) {
-        return Long.compareUnsigned(one.getStart(), other.getEnd()) <= 0 && Long.compareUnsigned(other.getStart(), one.getEnd()) <= 0;
+        return Long.compareUnsigned(one.getStart(), other.getEnd()) <= 0
+                && Long.compareUnsigned(other.getStart(), one.getEnd()) <= 0;
     }
 }

@@ -31,7 +31,9 @@ public final class NamedLocks {
     private static final Duration MAX_LEASE = Duration.ofHours(24);
     /** Number of grants between sweeps of expired locks. */
     private static final int GRANTS_PER_SWEEP = 1000;
-    private static final Comparator<Lock> AGE = Comparator.comparingLong(Lock::getGeneration).thenComparingLong(Lock::getSeq);
+
+    private static final Comparator<Lock> AGE =
+            Comparator.comparingLong(Lock::getGeneration).thenComparingLong(Lock::getSeq);
 
     private final EntryStore store;
     private final ChangeLog log;
@@ -40,8 +42,10 @@ public final class NamedLocks {
     /** Locks granted since startup. This and all following fields are guarded by {@code this}. */
     @GuardedBy("this")
     private final Map<String, Lock> granted = new HashMap<>();
+
     @GuardedBy("this")
     private long generation;
+
     @GuardedBy("this")
     private int stored;
 
@@ -50,7 +54,9 @@ public final class NamedLocks {
         this.log = log;
         this.clock = clock;
         this.random = random;
-        this.generation = store.value(GENERATION_KEY).map(value -> Long.parseLong(value.toStringUtf8())).orElse(0L);
+        this.generation = store.value(GENERATION_KEY)
+                .map(value -> Long.parseLong(value.toStringUtf8()))
+                .orElse(0L);
     }
 
     /** Thrown when a lock request is rejected. Carries the lock's current owner, if any. */
@@ -74,15 +80,20 @@ public final class NamedLocks {
      * @param token the token from the last grant, or empty to acquire the lock
      * @return the grant, with its new token
      */
-    public synchronized Lock lock(String name, Duration time, String owner, String token) throws LockRejectedException, IOException {
+    public synchronized Lock lock(String name, Duration time, String owner, String token)
+            throws LockRejectedException, IOException {
         Optional<Lock> held = find(name);
-        if (held.isEmpty() && !token.isEmpty()) throw new LockRejectedException("lock: non-empty token on a new lock", "");
+        if (held.isEmpty() && !token.isEmpty())
+            throw new LockRejectedException("lock: non-empty token on a new lock", "");
         if (held.isPresent() && token.isEmpty()) {
-            throw new LockRejectedException("lock already owned by " + held.get().getOwner(), held.get().getOwner());
+            throw new LockRejectedException(
+                    "lock already owned by " + held.get().getOwner(), held.get().getOwner());
         }
         if (held.isPresent()) requireToken(held.get(), token, "lock: token mismatch");
         long nanos = Math.clamp(time.toNanos(), EpochNanos.PER_SECOND, MAX_LEASE.toNanos());
-        Lock grant = Lock.newBuilder().setName(name).setOwner(owner)
+        Lock grant = Lock.newBuilder()
+                .setName(name)
+                .setOwner(owner)
                 .setRenewToken(new UUID(random.nextLong(), random.nextLong()).toString())
                 .setExpiredAtNs(nowNanos() + nanos)
                 .setGeneration(held.isPresent() ? held.get().getGeneration() : generation + 1)
@@ -120,8 +131,12 @@ public final class NamedLocks {
             Lock known = newer.get(lock.getName());
             Optional<Lock> held = known == null ? find(lock.getName()) : Optional.of(known);
             if (lock.getExpiredAtNs() <= now || (held.isPresent() && AGE.compare(lock, held.get()) <= 0)) continue;
-            newer.put(lock.getName(), lock.toBuilder().clearIsBackup()
-                    .setExpiredAtNs(Math.min(lock.getExpiredAtNs(), now + MAX_LEASE.toNanos())).build());
+            newer.put(
+                    lock.getName(),
+                    lock.toBuilder()
+                            .clearIsBackup()
+                            .setExpiredAtNs(Math.min(lock.getExpiredAtNs(), now + MAX_LEASE.toNanos()))
+                            .build());
         }
         if (!newer.isEmpty()) store(List.copyOf(newer.values()));
     }

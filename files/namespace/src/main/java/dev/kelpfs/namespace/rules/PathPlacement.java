@@ -17,7 +17,8 @@ import java.util.function.Supplier;
  * @param buckets returns the bucket of a path
  * @param defaults the placement used when no rule applies
  */
-public record PathPlacement(Supplier<PathRules> rules, Function<EntryPath, Optional<String>> buckets, DefaultPlacement defaults) {
+public record PathPlacement(
+        Supplier<PathRules> rules, Function<EntryPath, Optional<String>> buckets, DefaultPlacement defaults) {
     /** Returns the merged rule for a path. */
     public PathConf rule(EntryPath path) {
         return rules.get().at(path);

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 public final class PathRules {
     /** The file that holds the rules. */
     public static final EntryPath FILE = EntryPath.parse("/etc/seaweedfs/filer.conf");
+
     public static final PathRules NONE = new PathRules(List.of(), true);
 
     private final List<PathConf> shortestFirst;
@@ -28,12 +29,20 @@ public final class PathRules {
      * rules might forbid a write.
      */
     public static PathRules readOnly() {
-        return new PathRules(List.of(PathConf.newBuilder().setLocationPrefix("/").setReadOnly(true).build()), false);
+        return new PathRules(
+                List.of(PathConf.newBuilder()
+                        .setLocationPrefix("/")
+                        .setReadOnly(true)
+                        .build()),
+                false);
     }
 
     private PathRules(List<PathConf> rules, boolean isLoaded) {
         this.isLoaded = isLoaded;
-        this.shortestFirst = rules.stream().sorted(Comparator.comparingInt((PathConf rule) -> rule.getLocationPrefix().length())).toList();
+        this.shortestFirst = rules.stream()
+                .sorted(Comparator.comparingInt(
+                        (PathConf rule) -> rule.getLocationPrefix().length()))
+                .toList();
     }
 
     /**
@@ -60,7 +69,8 @@ public final class PathRules {
      * @param rule the path's rule
      */
     public String describeReadOnly(PathConf rule) {
-        return isLoaded ? rule.getLocationPrefix()
+        return isLoaded
+                ? rule.getLocationPrefix()
                 : "all paths, because the rules in " + FILE + " cannot be read; see the filer log for details";
     }
 
@@ -71,7 +81,14 @@ public final class PathRules {
     public PathConf at(EntryPath path) {
         PathConf merged = at(path.toString());
         // Otherwise a rule could never be revoked, and a TTL would expire all the rules.
-        return path.equals(FILE) ? merged.toBuilder().clearReadOnly().clearWorm().clearTtl().clearMaxFileNameLength().build() : merged;
+        return path.equals(FILE)
+                ? merged.toBuilder()
+                        .clearReadOnly()
+                        .clearWorm()
+                        .clearTtl()
+                        .clearMaxFileNameLength()
+                        .build()
+                : merged;
     }
 
     private PathConf at(String path) {
@@ -85,8 +102,10 @@ public final class PathRules {
     /** Returns whether files at or below one path can have a different TTL than at the other. */
     public boolean mayDiffer(EntryPath one, EntryPath other) {
         if (shortestFirst.stream().allMatch(rule -> rule.getTtl().isEmpty())) return false;
-        boolean isBelow = shortestFirst.stream().anyMatch(rule -> !rule.getTtl().isEmpty()
-                && (rule.getLocationPrefix().startsWith(one + "/") || rule.getLocationPrefix().startsWith(other + "/")));
+        boolean isBelow = shortestFirst.stream()
+                .anyMatch(rule -> !rule.getTtl().isEmpty()
+                        && (rule.getLocationPrefix().startsWith(one + "/")
+                                || rule.getLocationPrefix().startsWith(other + "/")));
         return isBelow || !at(one).getTtl().equals(at(other).getTtl());
     }
 
@@ -100,7 +119,8 @@ public final class PathRules {
      * protection.
      */
     private static PathConf merge(PathConf wide, PathConf narrow) {
-        return wide.toBuilder().mergeFrom(narrow)
+        return wide.toBuilder()
+                .mergeFrom(narrow)
                 .setReadOnly(wide.getReadOnly() || narrow.getReadOnly())
                 .setFsync(wide.getFsync() || narrow.getFsync())
                 .setDisableChunkDeletion(wide.getDisableChunkDeletion() || narrow.getDisableChunkDeletion())
@@ -109,7 +129,9 @@ public final class PathRules {
 
     /** Returns whether an entry is write-once (WORM) and still under retention, and so must not be modified now. */
     public boolean isWriteOnce(EntryPath path, Entry entry, long nowSeconds) {
-        return entry.getWormEnforcedAtTsNs() != 0 && !shortestFirst.isEmpty() && isWriteOnce(at(path), entry, nowSeconds);
+        return entry.getWormEnforcedAtTsNs() != 0
+                && !shortestFirst.isEmpty()
+                && isWriteOnce(at(path), entry, nowSeconds);
     }
 
     /**
@@ -118,24 +140,29 @@ public final class PathRules {
      */
     public boolean isWriteOnceAnywhere(Entry entry, long nowSeconds) {
         return entry.getWormEnforcedAtTsNs() != 0
-                && shortestFirst.stream().anyMatch(rule -> isWriteOnce(at(rule.getLocationPrefix()), entry, nowSeconds));
+                && shortestFirst.stream()
+                        .anyMatch(rule -> isWriteOnce(at(rule.getLocationPrefix()), entry, nowSeconds));
     }
 
     private static boolean isWriteOnce(PathConf rule, Entry entry, long nowSeconds) {
         long begin = entry.getWormEnforcedAtTsNs() / EpochNanos.PER_SECOND;
-        boolean isInGracePeriod = entry.getWormEnforcedAtTsNs() == modifiedNanos(entry) && nowSeconds < begin + rule.getWormGracePeriodSeconds();
+        boolean isInGracePeriod = entry.getWormEnforcedAtTsNs() == modifiedNanos(entry)
+                && nowSeconds < begin + rule.getWormGracePeriodSeconds();
         long seconds = rule.getWormRetentionTimeSeconds();
         return rule.getWorm() && !isInGracePeriod && (seconds == 0 || begin + seconds > nowSeconds);
     }
 
     /** Returns the file marked write-once from the given time, without a grace period. */
     public static Entry protectedSince(Entry file, long epochSeconds) {
-        return file.toBuilder().setWormEnforcedAtTsNs(epochSeconds * EpochNanos.PER_SECOND).build();
+        return file.toBuilder()
+                .setWormEnforcedAtTsNs(epochSeconds * EpochNanos.PER_SECOND)
+                .build();
     }
 
     /** Returns a file's modification time in nanoseconds since the epoch. */
     public static long modifiedNanos(Entry file) {
-        return EpochNanos.of(file.getAttributes().getMtime(), file.getAttributes().getMtimeNs());
+        return EpochNanos.of(
+                file.getAttributes().getMtime(), file.getAttributes().getMtimeNs());
     }
 
     /**
@@ -156,7 +183,9 @@ public final class PathRules {
 
     private boolean isAnyBelow(EntryPath path, Predicate<PathConf> kind) {
         String directory = path.isRoot() ? "/" : path + "/";
-        return shortestFirst.stream().anyMatch(rule -> kind.test(rule)
-                && (rule.getLocationPrefix().startsWith(directory) || directory.startsWith(rule.getLocationPrefix())));
+        return shortestFirst.stream()
+                .anyMatch(rule -> kind.test(rule)
+                        && (rule.getLocationPrefix().startsWith(directory)
+                                || directory.startsWith(rule.getLocationPrefix())));
     }
 }

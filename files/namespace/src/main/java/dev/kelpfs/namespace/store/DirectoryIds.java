@@ -24,6 +24,7 @@ final class DirectoryIds {
     private static final long FIRST_FREE = 2;
     /** Each cached id takes about 150 bytes. */
     private static final int MAX_CACHED = 100_000;
+
     private static final byte[] NEXT_ID = key(0, "");
 
     /** A name within a directory, which is the key of a directory or entry. */
@@ -35,7 +36,10 @@ final class DirectoryIds {
 
     private final RocksDB db;
     private final ColumnFamilyHandle family;
-    private final Cache<Row, Long> cache = Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
+    private final Cache<Row, Long> cache = Caffeine.newBuilder()
+            .maximumSize(MAX_CACHED)
+            .executor(Runnable::run)
+            .build();
     private long nextId;
 
     DirectoryIds(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {
@@ -48,7 +52,10 @@ final class DirectoryIds {
     /** Returns the key for a name in a directory: the 8-byte directory id followed by the name. */
     static byte[] key(long directory, String name) {
         byte[] bytes = name.getBytes(UTF_8);
-        return ByteBuffer.allocate(Long.BYTES + bytes.length).putLong(directory).put(bytes).array();
+        return ByteBuffer.allocate(Long.BYTES + bytes.length)
+                .putLong(directory)
+                .put(bytes)
+                .array();
     }
 
     /** Returns a directory's id, or {@link #NONE} if it never had entries. */
@@ -156,14 +163,20 @@ final class DirectoryIds {
         }
 
         private long put(Row row, long id) throws RocksDBException {
-            batch.put(family, row.key(), ByteBuffer.allocate(Long.BYTES).putLong(id).array());
+            batch.put(
+                    family,
+                    row.key(),
+                    ByteBuffer.allocate(Long.BYTES).putLong(id).array());
             changed.put(row, id);
             return id;
         }
 
         private long allocateId() throws RocksDBException {
             long id = nextId++;
-            batch.put(family, NEXT_ID, ByteBuffer.allocate(Long.BYTES).putLong(nextId).array());
+            batch.put(
+                    family,
+                    NEXT_ID,
+                    ByteBuffer.allocate(Long.BYTES).putLong(nextId).array());
             return id;
         }
     }

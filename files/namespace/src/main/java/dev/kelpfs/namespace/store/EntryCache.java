@@ -30,12 +30,14 @@ final class EntryCache {
     /** Entries with weight 0 are never evicted. */
     private final Cache<DirectoryIds.Row, Entry> entries = Caffeine.newBuilder()
             .maximumWeight(MAX_BYTES)
-            .weigher((DirectoryIds.Row row, Entry entry) -> isChanging(entry) ? 0 : BYTES_PER_ENTRY + 4 * entry.getSerializedSize())
+            .weigher((DirectoryIds.Row row, Entry entry) ->
+                    isChanging(entry) ? 0 : BYTES_PER_ENTRY + 4 * entry.getSerializedSize())
             .executor(Runnable::run)
             .build();
 
     /** Returns the cached entry, or null if it does not exist or is not cached. */
-    @Nullable Entry findNow(DirectoryIds.Row row) {
+    @Nullable
+    Entry findNow(DirectoryIds.Row row) {
         Entry known = entries.getIfPresent(row);
         return known == null || isChanging(known) ? null : orNull(known);
     }
@@ -44,11 +46,13 @@ final class EntryCache {
     @FunctionalInterface
     interface Reader {
         /** Returns the row's entry, or null if it does not exist. */
-        @Nullable Entry read(DirectoryIds.Row row) throws IOException;
+        @Nullable
+        Entry read(DirectoryIds.Row row) throws IOException;
     }
 
     /** Returns an entry, loading it if necessary, or null if it does not exist. */
-    @Nullable Entry find(DirectoryIds.Row row, Reader store) throws IOException {
+    @Nullable
+    Entry find(DirectoryIds.Row row, Reader store) throws IOException {
         Entry known = entries.getIfPresent(row);
         if (known != null) return isChanging(known) ? store.read(row) : orNull(known);
         try {
@@ -85,7 +89,8 @@ final class EntryCache {
      */
     void endWrite(Map<DirectoryIds.Row, Entry> rows) {
         rows.forEach((row, now) -> {
-            if (now == UNKNOWN || now.getSerializedSize() > MAX_ENTRY_BYTES) entries.asMap().remove(row);
+            if (now == UNKNOWN || now.getSerializedSize() > MAX_ENTRY_BYTES)
+                entries.asMap().remove(row);
             else entries.put(row, now);
         });
     }

@@ -69,7 +69,8 @@ public class MemoryStore implements EntryStore {
     public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) {
         List<Entry> now;
         synchronized (this) {
-            now = List.copyOf(children(directory).tailMap(names.from(), names.inclusive()).values());
+            now = List.copyOf(
+                    children(directory).tailMap(names.from(), names.inclusive()).values());
         }
         for (Entry entry : now) {
             if (entry.getName().startsWith(names.prefix()) && !visitor.test(entry)) return;
@@ -85,7 +86,9 @@ public class MemoryStore implements EntryStore {
     public void read(Journal journal, long after, Predicate<JournalRecord> visitor) {
         List<JournalRecord> now = new ArrayList<>();
         synchronized (this) {
-            records(journal).tailMap(after, false).forEach((number, bytes) -> now.add(new JournalRecord(number, bytes)));
+            records(journal)
+                    .tailMap(after, false)
+                    .forEach((number, bytes) -> now.add(new JournalRecord(number, bytes)));
         }
         for (JournalRecord record : now) {
             if (!visitor.test(record)) return;
@@ -118,14 +121,16 @@ public class MemoryStore implements EntryStore {
                 if (value.isEmpty()) values.remove(key);
                 else values.put(key, value);
             }
-            case StoreChange.Append(Journal journal, long number, ByteString bytes) -> records(journal).put(number, bytes);
+            case StoreChange.Append(Journal journal, long number, ByteString bytes) ->
+                records(journal).put(number, bytes);
             case StoreChange.Remove(Journal journal, long first, long last) ->
-                    records(journal).subMap(first, true, last, true).clear();
+                records(journal).subMap(first, true, last, true).clear();
         }
     }
 
     private void put(EntryPath path, Entry entry) {
-        children(path.parent()).put(path.name(), entry.toBuilder().setName(path.name()).build());
+        children(path.parent())
+                .put(path.name(), entry.toBuilder().setName(path.name()).build());
     }
 
     private NavigableMap<Long, ByteString> records(Journal journal) {

@@ -22,6 +22,7 @@ public final class PendingEntries implements EntryReader {
     private final EntryReader store;
     /** Written and removed names, by directory. */
     private final Map<EntryPath, TreeMap<String, Optional<Entry>>> directories = new HashMap<>();
+
     private final Map<ByteString, ByteString> values = new HashMap<>();
     private final Map<EntryPath, Optional<Entry>> readAhead = new HashMap<>();
 
@@ -35,7 +36,9 @@ public final class PendingEntries implements EntryReader {
      * @param entry the new entry at the path, or empty if it is removed
      */
     public void set(EntryPath path, Optional<Entry> entry) {
-        directories.computeIfAbsent(path.parent(), unused -> new TreeMap<>(NameOrder.BY_BYTES)).put(path.name(), entry);
+        directories
+                .computeIfAbsent(path.parent(), unused -> new TreeMap<>(NameOrder.BY_BYTES))
+                .put(path.name(), entry);
     }
 
     /**
@@ -73,7 +76,8 @@ public final class PendingEntries implements EntryReader {
             store.list(directory, names, visitor);
             return;
         }
-        Merge merge = new Merge(changed.tailMap(names.from(), names.inclusive()).entrySet().iterator(), names.prefix(), visitor);
+        Merge merge = new Merge(
+                changed.tailMap(names.from(), names.inclusive()).entrySet().iterator(), names.prefix(), visitor);
         store.list(directory, names, merge);
         merge.upTo(Optional.empty());
     }
@@ -95,7 +99,8 @@ public final class PendingEntries implements EntryReader {
 
         private void advance() {
             next = Optional.empty();
-            while (changed.hasNext() && next.isEmpty()) next = Optional.of(changed.next()).filter(name -> name.getKey().startsWith(prefix));
+            while (changed.hasNext() && next.isEmpty())
+                next = Optional.of(changed.next()).filter(name -> name.getKey().startsWith(prefix));
         }
 
         @Override
@@ -113,7 +118,9 @@ public final class PendingEntries implements EntryReader {
         boolean upTo(Optional<String> name) {
             boolean isReplaced = false;
             while (shouldContinue && next.isPresent()) {
-                int order = name.isEmpty() ? -1 : NameOrder.BY_BYTES.compare(next.get().getKey(), name.get());
+                int order = name.isEmpty()
+                        ? -1
+                        : NameOrder.BY_BYTES.compare(next.get().getKey(), name.get());
                 if (order > 0) return isReplaced;
                 isReplaced = order == 0;
                 Optional<Entry> entry = next.get().getValue();

@@ -30,6 +30,7 @@ final class RocksDbFiles implements AutoCloseable {
     private static final long CACHE_BYTES = 64L << 20;
     /** Total write buffer size across all column families. */
     private static final long WRITE_BUFFER_BYTES = 64L << 20;
+
     private static final long MAX_WAL_BYTES = 256L << 20;
     private static final int MAX_OPEN_FILES = 512;
     private static final double FILTER_BITS_PER_KEY = 10;
@@ -84,7 +85,8 @@ final class RocksDbFiles implements AutoCloseable {
         names.add(new ColumnFamilyDescriptor("entries".getBytes(US_ASCII), family));
         names.add(new ColumnFamilyDescriptor("directories".getBytes(US_ASCII), family));
         for (Journal journal : Journal.values()) {
-            names.add(new ColumnFamilyDescriptor(journal.name().toLowerCase(Locale.ROOT).getBytes(US_ASCII), family));
+            names.add(new ColumnFamilyDescriptor(
+                    journal.name().toLowerCase(Locale.ROOT).getBytes(US_ASCII), family));
         }
         List<ColumnFamilyHandle> families = new ArrayList<>();
         try {
@@ -106,13 +108,17 @@ final class RocksDbFiles implements AutoCloseable {
             try {
                 NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
             } catch (IOException | UnsatisfiedLinkError loadFailure) {
-                LOG.warn("cannot load the RocksDB library from {}; falling back to the temporary directory: {}", directory, loadFailure.getMessage());
+                LOG.warn(
+                        "cannot load the RocksDB library from {}; falling back to the temporary directory: {}",
+                        directory,
+                        loadFailure.getMessage());
             }
         }
         try {
             RocksDB.loadLibrary();
         } catch (RuntimeException missing) {
-            throw new IllegalStateException("no RocksDB native library is available for this platform; " + DriverLibraries.REMEDY, missing);
+            throw new IllegalStateException(
+                    "no RocksDB native library is available for this platform; " + DriverLibraries.REMEDY, missing);
         }
     }
 

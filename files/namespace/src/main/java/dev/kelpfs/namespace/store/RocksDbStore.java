@@ -56,6 +56,7 @@ public final class RocksDbStore implements EntryStore {
     private final StampedLock moves = new StampedLock();
     /** Number of calls currently using native memory. {@link #close} waits for them. */
     private final LongAdder calls = new LongAdder();
+
     private volatile boolean closed;
 
     private RocksDbStore(RocksDbFiles files) throws RocksDBException {
@@ -136,7 +137,8 @@ public final class RocksDbStore implements EntryStore {
 
     @Override
     public Optional<ByteString> value(ByteString key) throws IOException {
-        return whileOpen(() -> Optional.ofNullable(files.db.get(files.values, key.toByteArray())).map(UnsafeByteOperations::unsafeWrap));
+        return whileOpen(() -> Optional.ofNullable(files.db.get(files.values, key.toByteArray()))
+                .map(UnsafeByteOperations::unsafeWrap));
     }
 
     @Override
@@ -145,7 +147,8 @@ public final class RocksDbStore implements EntryStore {
             try (RocksIterator row = files.db.newIterator(files.journal(journal))) {
                 for (row.seek(number(after + 1)); row.isValid(); row.next()) {
                     long number = ByteBuffer.wrap(row.key()).getLong();
-                    if (!visitor.test(new JournalRecord(number, UnsafeByteOperations.unsafeWrap(row.value())))) return true;
+                    if (!visitor.test(new JournalRecord(number, UnsafeByteOperations.unsafeWrap(row.value()))))
+                        return true;
                 }
                 row.status();
                 return true;
@@ -233,7 +236,7 @@ public final class RocksDbStore implements EntryStore {
                 else batch.put(files.values, key.toByteArray(), value.toByteArray());
             }
             case StoreChange.Append(Journal journal, long number, ByteString bytes) ->
-                    batch.put(files.journal(journal), number(number), bytes.toByteArray());
+                batch.put(files.journal(journal), number(number), bytes.toByteArray());
             case StoreChange.Remove(Journal journal, long first, long last) -> {
                 if (first == last) batch.delete(files.journal(journal), number(first));
                 else batch.deleteRange(files.journal(journal), number(first), number(last + 1));

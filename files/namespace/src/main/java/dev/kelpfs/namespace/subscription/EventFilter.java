@@ -27,8 +27,11 @@ final class EventFilter {
     boolean matches(SubscribeMetadataResponse event) {
         EventNotification change = event.getEventNotification();
         if (signature != 0 && change.getSignaturesList().contains(signature)) return false;
-        return (change.hasOldEntry() && matches(event.getDirectory(), change.getOldEntry().getName()))
-                || (change.hasNewEntry() && matches(change.getNewParentPath(), change.getNewEntry().getName()));
+        return (change.hasOldEntry()
+                        && matches(event.getDirectory(), change.getOldEntry().getName()))
+                || (change.hasNewEntry()
+                        && matches(
+                                change.getNewParentPath(), change.getNewEntry().getName()));
     }
 
     private boolean matches(String directory, String name) {

@@ -53,14 +53,23 @@ public final class Subscribers {
      * @param address the subscriber's address
      * @return empty if the subscriber already has a stream with the same or a higher epoch
      */
-    public Optional<Registration> register(SubscribeMetadataRequest request, boolean isLocal, String address, String filer, long nowNanos) {
+    public Optional<Registration> register(
+            SubscribeMetadataRequest request, boolean isLocal, String address, String filer, long nowNanos) {
         Key key = new Key(isLocal, request.getClientId());
         String name = request.getClientName();
-        Registration registration = new Registration(key, request.getClientEpoch(), MetadataSubscriber.newBuilder()
-                .setClientName(name).setClientType(type(name)).setAddress(address).setPathPrefix(request.getPathPrefix())
-                .setClientId(request.getClientId()).setClientEpoch(request.getClientEpoch())
-                .setConnectedAtNs(nowNanos).setFilerAddress(filer)
-                .build());
+        Registration registration = new Registration(
+                key,
+                request.getClientEpoch(),
+                MetadataSubscriber.newBuilder()
+                        .setClientName(name)
+                        .setClientType(type(name))
+                        .setAddress(address)
+                        .setPathPrefix(request.getPathPrefix())
+                        .setClientId(request.getClientId())
+                        .setClientEpoch(request.getClientEpoch())
+                        .setConnectedAtNs(nowNanos)
+                        .setFilerAddress(filer)
+                        .build());
         if (request.getClientId() == 0) return Optional.of(registration);
         synchronized (registrations) {
             Registration before = registrations.get(key);
@@ -78,9 +87,11 @@ public final class Subscribers {
      */
     public List<MetadataSubscriber> all(Collection<String> types) {
         synchronized (registrations) {
-            return registrations.values().stream().map(registration -> registration.subscriber)
+            return registrations.values().stream()
+                    .map(registration -> registration.subscriber)
                     .filter(subscriber -> types.isEmpty() || types.contains(subscriber.getClientType()))
-                    .sorted(Comparator.comparing(MetadataSubscriber::getClientName).thenComparingInt(MetadataSubscriber::getClientId))
+                    .sorted(Comparator.comparing(MetadataSubscriber::getClientName)
+                            .thenComparingInt(MetadataSubscriber::getClientId))
                     .toList();
         }
     }

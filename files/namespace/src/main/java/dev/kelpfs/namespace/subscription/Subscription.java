@@ -23,7 +23,6 @@ public final class Subscription {
         void send(SubscribeMetadataResponse message) throws IOException;
     }
 
-
     private static final int EVENTS_PER_PAGE = 256;
     private static final int PAGE_BYTES = 2 << 20;
     /**
@@ -31,12 +30,14 @@ public final class Subscription {
      * them.
      */
     private static final int MAX_SKIPPED_EVENTS = 1000;
+
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
     /**
      * Delay between polls while all events are the subscriber's own, so that a busy writer is not woken by each of its
      * changes.
      */
     private static final Duration OWN_EVENTS_POLL_INTERVAL = Duration.ofMillis(3);
+
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
     private static final long OLD_NANOS = Duration.ofMinutes(2).toNanos();
 
@@ -68,8 +69,9 @@ public final class Subscription {
      */
     public void run(BooleanSupplier isOver) throws IOException {
         if (position != 0 && position < log.droppedUntilNanos()) {
-            throw new LogTruncatedException("the events after " + position + " are not all there any more; the filer has those after "
-                    + log.droppedUntilNanos() + ". Compare or copy everything, and follow from then on");
+            throw new LogTruncatedException(
+                    "the events after " + position + " are not all there any more; the filer has those after "
+                            + log.droppedUntilNanos() + ". Compare or copy everything, and follow from then on");
         }
         lastSentNanos = ticker.nanos() - HEARTBEAT_INTERVAL.toNanos();
         while (!isOver.getAsBoolean()) {
@@ -78,9 +80,11 @@ public final class Subscription {
             boolean hasRead = sendPage();
             if (!hasRead && isEndPast) return;
             // Send heartbeats even while all events are being filtered out.
-            if (request.getClientSupportsIdleHeartbeat() && ticker.nanos() - lastSentNanos >= HEARTBEAT_INTERVAL.toNanos()) {
+            if (request.getClientSupportsIdleHeartbeat()
+                    && ticker.nanos() - lastSentNanos >= HEARTBEAT_INTERVAL.toNanos()) {
                 long passed = hasRead ? position : log.settledNanos();
-                sender.send(SubscribeMetadataResponse.newBuilder().setTsNs(passed).build());
+                sender.send(
+                        SubscribeMetadataResponse.newBuilder().setTsNs(passed).build());
                 lastSentNanos = ticker.nanos();
             }
             await(hasRead);
@@ -135,7 +139,9 @@ public final class Subscription {
         if (skipped >= MAX_SKIPPED_EVENTS) {
             skipped = 0;
             sender.send(SubscribeMetadataResponse.newBuilder()
-                    .setEventNotification(EventNotification.getDefaultInstance()).setTsNs(position).build());
+                    .setEventNotification(EventNotification.getDefaultInstance())
+                    .setTsNs(position)
+                    .build());
         }
         return position != before;
     }
@@ -144,7 +150,9 @@ public final class Subscription {
     private void send(List<SubscribeMetadataResponse> page) throws IOException {
         boolean isOld = page.getLast().getTsNs() < log.latestNanos() - OLD_NANOS;
         if (isOld && request.getClientSupportsBatching()) {
-            sender.send(page.getFirst().toBuilder().addAllEvents(page.subList(1, page.size())).build());
+            sender.send(page.getFirst().toBuilder()
+                    .addAllEvents(page.subList(1, page.size()))
+                    .build());
         } else {
             for (SubscribeMetadataResponse event : page) sender.send(event);
         }

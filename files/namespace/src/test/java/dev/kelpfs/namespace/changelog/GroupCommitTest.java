@@ -54,24 +54,32 @@ class GroupCommitTest {
         }
         store.othersWait.countDown();
         for (Thread writer : writers) writer.join();
-        assertThat(outcomes).isEqualTo(Map.of("first", "made", "one", "made", "refused", "name rejected", "two", "made"));
+        assertThat(outcomes)
+                .isEqualTo(Map.of("first", "made", "one", "made", "refused", "name rejected", "two", "made"));
         List<String> published = new ArrayList<>();
-        log.read(0, event -> published.add(event.getEventNotification().getNewEntry().getName()));
+        log.read(
+                0,
+                event ->
+                        published.add(event.getEventNotification().getNewEntry().getName()));
         assertThat(published).containsExactly("first", "one", "two");
     }
 
     /** Otherwise subscribers that tail the in-memory buffer of recent events would miss the change. */
     @Test
     void changeWithLostResponseIsStillReadable() throws IOException {
-        ChangeLog log = ChangeLog.open(new MemoryStore() {
-            @Override
-            public void apply(List<StoreChange> changes) throws IOException {
-                super.apply(changes);
-                boolean isLost = changes.stream()
-                        .anyMatch(change -> change instanceof StoreChange.Put put && put.path().name().equals("lost"));
-                if (isLost) throw new IOException("no response");
-            }
-        }, InstantSource.system(), new Random(1));
+        ChangeLog log = ChangeLog.open(
+                new MemoryStore() {
+                    @Override
+                    public void apply(List<StoreChange> changes) throws IOException {
+                        super.apply(changes);
+                        boolean isLost = changes.stream()
+                                .anyMatch(change -> change instanceof StoreChange.Put put
+                                        && put.path().name().equals("lost"));
+                        if (isLost) throw new IOException("no response");
+                    }
+                },
+                InstantSource.system(),
+                new Random(1));
         long begin = log.settledNanos();
         List<String> names = new ArrayList<>(List.of("before", "lost"));
         for (int i = 0; i < 2000; i++) names.add("after-" + i);
@@ -84,7 +92,9 @@ class GroupCommitTest {
 
     private static List<String> names(ChangeLog log, long after) throws IOException {
         List<String> names = new ArrayList<>();
-        log.read(after, event -> names.add(event.getEventNotification().getNewEntry().getName()));
+        log.read(
+                after,
+                event -> names.add(event.getEventNotification().getNewEntry().getName()));
         return names;
     }
 
@@ -122,7 +132,8 @@ class GroupCommitTest {
 
     private static String create(ChangeLog log, String name) {
         StoreTransaction change = log.begin();
-        change.create(EntryPath.parse("/" + name), Entry.newBuilder().setName(name).build(), Origin.LOCAL);
+        change.create(
+                EntryPath.parse("/" + name), Entry.newBuilder().setName(name).build(), Origin.LOCAL);
         try {
             log.commit(change);
             return "made";

@@ -28,7 +28,9 @@ class LogEpochsTest {
         ChangeLog next = open(store);
         assertThat(next.validNanos(ahead)).isEqualTo(next.openedNanos());
         for (int i = 0; i < MORE_THAN_RETAINED; i++) log = open(store);
-        assertThat(log.validNanos(ahead)).isGreaterThanOrEqualTo(next.openedNanos()).isLessThan(log.openedNanos() - 1_000_000);
+        assertThat(log.validNanos(ahead))
+                .isGreaterThanOrEqualTo(next.openedNanos())
+                .isLessThan(log.openedNanos() - 1_000_000);
     }
 
     private ChangeLog open(MemoryStore store) throws IOException {

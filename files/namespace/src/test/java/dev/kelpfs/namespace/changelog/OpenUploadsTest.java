@@ -26,7 +26,10 @@ class OpenUploadsTest {
         log.beginUploads(List.of(id(1), id(2), id(3), id(4), id(5), id(6)));
         log.endUnused(List.of(id(5), id(6)));
         StoreTransaction create = log.begin();
-        create.create(EntryPath.parse("/file"), Entry.newBuilder().setName("file").addChunks(chunk(1)).build(), Origin.LOCAL);
+        create.create(
+                EntryPath.parse("/file"),
+                Entry.newBuilder().setName("file").addChunks(chunk(1)).build(),
+                Origin.LOCAL);
         log.commit(create);
         StoreTransaction discard = log.begin();
         discard.deleteData(List.of(chunk(2)));
@@ -55,8 +58,10 @@ class OpenUploadsTest {
     private List<FileId> deletions() throws IOException {
         List<FileId> ids = new ArrayList<>();
         List<DataDeletion> records = new ArrayList<>();
-        store.read(Journal.DELETIONS, 0, record -> records.add(parse(record.bytes().toByteArray())));
-        for (DataDeletion record : records) record.getChunksList().forEach(chunk -> ids.add(FileId.parse(chunk.getFileId())));
+        store.read(
+                Journal.DELETIONS, 0, record -> records.add(parse(record.bytes().toByteArray())));
+        for (DataDeletion record : records)
+            record.getChunksList().forEach(chunk -> ids.add(FileId.parse(chunk.getFileId())));
         return ids;
     }
 

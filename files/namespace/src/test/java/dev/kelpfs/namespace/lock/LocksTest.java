@@ -32,29 +32,43 @@ class LocksTest {
         NamedLocks restarted = open();
         assertThat(restarted.owner("l")).contains("me");
         assertThatThrownBy(() -> restarted.lock("l", Duration.ofSeconds(20), "you", ""))
-                .isInstanceOf(LockRejectedException.class).hasMessageContaining("lock already owned by me");
+                .isInstanceOf(LockRejectedException.class)
+                .hasMessageContaining("lock already owned by me");
         Lock renewed = restarted.lock("l", Duration.ofSeconds(20), "me", first.getRenewToken());
         assertThat(renewed.getGeneration()).isEqualTo(first.getGeneration());
-        assertThatThrownBy(() -> restarted.unlock("l", first.getRenewToken())).isInstanceOf(LockRejectedException.class);
+        assertThatThrownBy(() -> restarted.unlock("l", first.getRenewToken()))
+                .isInstanceOf(LockRejectedException.class);
 
         seconds.addAndGet(21);
         assertThat(restarted.owner("l")).isEmpty();
-        assertThat(open().lock("l", Duration.ofSeconds(20), "you", "").getGeneration()).isGreaterThan(first.getGeneration());
+        assertThat(open().lock("l", Duration.ofSeconds(20), "you", "").getGeneration())
+                .isGreaterThan(first.getGeneration());
     }
 
     @Test
     void honorsLockFromAnotherFiler() throws Exception {
-        Lock theirs = Lock.newBuilder().setName("l").setOwner("me").setRenewToken("t").setGeneration(7).setSeq(3)
-                .setExpiredAtNs(Duration.ofSeconds(seconds.get() + 20).toNanos()).build();
+        Lock theirs = Lock.newBuilder()
+                .setName("l")
+                .setOwner("me")
+                .setRenewToken("t")
+                .setGeneration(7)
+                .setSeq(3)
+                .setExpiredAtNs(Duration.ofSeconds(seconds.get() + 20).toNanos())
+                .build();
         NamedLocks locks = open();
-        locks.takeOver(List.of(theirs, theirs.toBuilder().setOwner("older").setSeq(2).build(),
+        locks.takeOver(List.of(
+                theirs,
+                theirs.toBuilder().setOwner("older").setSeq(2).build(),
                 theirs.toBuilder().setName("expired").setExpiredAtNs(1).build()));
 
         assertThat(locks.owner("expired")).isEmpty();
         assertThatThrownBy(() -> open().lock("l", Duration.ofSeconds(20), "you", ""))
-                .isInstanceOf(LockRejectedException.class).hasMessageContaining("lock already owned by me");
-        assertThat(locks.lock("l", Duration.ofSeconds(20), "me", "t").getGeneration()).isEqualTo(7);
-        assertThat(open().lock("other", Duration.ofSeconds(20), "you", "").getGeneration()).isEqualTo(8);
+                .isInstanceOf(LockRejectedException.class)
+                .hasMessageContaining("lock already owned by me");
+        assertThat(locks.lock("l", Duration.ofSeconds(20), "me", "t").getGeneration())
+                .isEqualTo(7);
+        assertThat(open().lock("other", Duration.ofSeconds(20), "you", "").getGeneration())
+                .isEqualTo(8);
 
         locks.released(theirs);
         assertThat(locks.owner("l")).as("renewed locally in the meantime").contains("me");
@@ -79,7 +93,9 @@ class LocksTest {
 
         locks.unlock("f", range(2, WRITE, 0, -1));
         locks.lock("f", range(1, WRITE, 3, 4));
-        assertThat(locks.conflict("f", range(2, READ, 0, 0))).as("the ranges are merged again").contains(range(1, WRITE, 0, 9));
+        assertThat(locks.conflict("f", range(2, READ, 0, 0)))
+                .as("the ranges are merged again")
+                .contains(range(1, WRITE, 0, 9));
         locks.release("f", range(1, WRITE, 0, 0));
         assertThat(locks.conflict("f", range(2, WRITE, 0, -1))).isEmpty();
     }
@@ -106,6 +122,12 @@ class LocksTest {
     }
 
     private static PosixLockRange range(long session, int type, long start, long end) {
-        return PosixLockRange.newBuilder().setSid(session).setOwner(1).setType(type).setStart(start).setEnd(end).build();
+        return PosixLockRange.newBuilder()
+                .setSid(session)
+                .setOwner(1)
+                .setType(type)
+                .setStart(start)
+                .setEnd(end)
+                .build();
     }
 }

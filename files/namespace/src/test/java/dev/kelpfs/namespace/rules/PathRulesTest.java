@@ -13,13 +13,17 @@ class PathRulesTest {
         PathRules rules = PathRules.parse(
                 "{\"version\": 1, \"locations\": [{\"locationPrefix\": \"/\", \"readOnly\": true, \"worm\": true, \"ttl\": \"1m\"}]}");
         PathConf rulesFileConf = rules.at(PathRules.FILE);
-        assertThat(rulesFileConf.getReadOnly() || rulesFileConf.getWorm() || !rulesFileConf.getTtl().isEmpty()).isFalse();
+        assertThat(rulesFileConf.getReadOnly()
+                        || rulesFileConf.getWorm()
+                        || !rulesFileConf.getTtl().isEmpty())
+                .isFalse();
         assertThat(rules.at(EntryPath.parse("/a")).getTtl()).isEqualTo("1m");
     }
 
     @Test
     void unreadableRulesMakeAllOtherPathsReadOnly() {
-        assertThat(PathRules.readOnly().at(EntryPath.parse("/a/b")).getReadOnly()).isTrue();
+        assertThat(PathRules.readOnly().at(EntryPath.parse("/a/b")).getReadOnly())
+                .isTrue();
         assertThat(PathRules.readOnly().at(PathRules.FILE).getReadOnly()).isFalse();
     }
 }

@@ -27,7 +27,10 @@ class EntryCacheTest {
     }
 
     private static Entry entry(int size) {
-        return Entry.newBuilder().setName("name").setContent(ByteString.copyFrom(new byte[size])).build();
+        return Entry.newBuilder()
+                .setName("name")
+                .setContent(ByteString.copyFrom(new byte[size]))
+                .build();
     }
 
     @Test
@@ -64,8 +67,9 @@ class EntryCacheTest {
     @Test
     void doesNotCacheFailures() throws IOException {
         assertThatThrownBy(() -> cache.find(ROW, row -> {
-            throw new IOException("disk unavailable");
-        })).hasMessage("disk unavailable");
+                    throw new IOException("disk unavailable");
+                }))
+                .hasMessage("disk unavailable");
         stored = entry(1);
         assertThat(find()).isEqualTo(stored);
     }

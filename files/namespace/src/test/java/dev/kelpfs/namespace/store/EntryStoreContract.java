@@ -42,7 +42,8 @@ public abstract class EntryStoreContract {
     @Test
     void keepsUnusualNamesDistinct() throws IOException {
         List<StoreChange> puts = new ArrayList<>();
-        for (int i = 0; i < NAMES.size(); i++) puts.add(new StoreChange.Put(path("/n").child(NAMES.get(i)), entry(NAMES.get(i), 100 + i)));
+        for (int i = 0; i < NAMES.size(); i++)
+            puts.add(new StoreChange.Put(path("/n").child(NAMES.get(i)), entry(NAMES.get(i), 100 + i)));
         store().apply(puts);
         List<String> ordered = new ArrayList<>(NAMES);
         ordered.sort((one, other) -> Arrays.compareUnsigned(one.getBytes(UTF_8), other.getBytes(UTF_8)));
@@ -51,7 +52,8 @@ public abstract class EntryStoreContract {
             String name = NAMES.get(i);
             assertThat(store().find(path("/n").child(name))).as(name).contains(entry(name, 100 + i));
             assertThat(names("/n", new NameRange(name, true, name)).getFirst()).isEqualTo(name);
-            assertThat(names("/n", NameRange.after(name))).as("after " + name)
+            assertThat(names("/n", NameRange.after(name)))
+                    .as("after " + name)
                     .containsExactlyElementsOf(ordered.subList(ordered.indexOf(name) + 1, ordered.size()));
         }
         store().apply(List.of(new StoreChange.Delete(path("/n").child("a "))));
@@ -78,13 +80,23 @@ public abstract class EntryStoreContract {
     void storesLargeEntries() throws IOException {
         Entry.Builder chunked = entry("chunked", 1).toBuilder();
         for (int i = 0; i < 10_000; i++) {
-            chunked.addChunks(FileChunk.newBuilder().setFid(FileId.newBuilder().setVolumeId(i % 7).setFileKey(i * 7919L).setCookie(i * 31))
-                    .setOffset(i * 4L << 20).setSize(4 << 20).setETag("1B2M2Y8AsgTpgAmY7PhCfg=="));
+            chunked.addChunks(FileChunk.newBuilder()
+                    .setFid(FileId.newBuilder()
+                            .setVolumeId(i % 7)
+                            .setFileKey(i * 7919L)
+                            .setCookie(i * 31))
+                    .setOffset(i * 4L << 20)
+                    .setSize(4 << 20)
+                    .setETag("1B2M2Y8AsgTpgAmY7PhCfg=="));
         }
         byte[] random = new byte[1 << 20];
         new Random(1).nextBytes(random);
-        Entry content = entry("content", 1).toBuilder().setContent(ByteString.copyFrom(random)).build();
-        store().apply(List.of(new StoreChange.Put(path("/l/chunked"), chunked.build()), new StoreChange.Put(path("/l/content"), content)));
+        Entry content = entry("content", 1).toBuilder()
+                .setContent(ByteString.copyFrom(random))
+                .build();
+        store().apply(List.of(
+                new StoreChange.Put(path("/l/chunked"), chunked.build()),
+                new StoreChange.Put(path("/l/content"), content)));
         assertThat(store().find(path("/l/chunked"))).contains(chunked.build());
         assertThat(store().find(path("/l/content"))).contains(content);
         assertThat(names("/l", NameRange.ALL)).containsExactly("chunked", "content");
@@ -95,10 +107,19 @@ public abstract class EntryStoreContract {
     void keepsUnexpiredEntries() throws IOException {
         long now = InstantSource.system().instant().getEpochSecond();
         Entry hour = entry("hour", 1).toBuilder()
-                .setAttributes(FuseAttributes.newBuilder().setCrtime(now).setTtlSec(3600).setFileSize(1)).build();
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setCrtime(now)
+                        .setTtlSec(3600)
+                        .setFileSize(1))
+                .build();
         Entry longest = entry("longest", 1).toBuilder()
-                .setAttributes(FuseAttributes.newBuilder().setCrtime(now).setTtlSec(Integer.MAX_VALUE).setFileSize(1)).build();
-        store().apply(List.of(new StoreChange.Put(path("/t/hour"), hour), new StoreChange.Put(path("/t/longest"), longest)));
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setCrtime(now)
+                        .setTtlSec(Integer.MAX_VALUE)
+                        .setFileSize(1))
+                .build();
+        store().apply(List.of(
+                new StoreChange.Put(path("/t/hour"), hour), new StoreChange.Put(path("/t/longest"), longest)));
         assertThat(store().find(path("/t/hour"))).contains(hour);
         assertThat(store().find(path("/t/longest"))).contains(longest);
     }
@@ -109,7 +130,8 @@ public abstract class EntryStoreContract {
         store().apply(List.of(
                 new StoreChange.Put(path("/s/f"), entry("f", 1)), new StoreChange.Delete(path("/s/f")),
                 new StoreChange.Delete(path("/s/g")), new StoreChange.Put(path("/s/g"), entry("g", 2)),
-                new StoreChange.PutValue(key, ByteString.copyFromUtf8("1")), new StoreChange.PutValue(key, ByteString.copyFromUtf8("2"))));
+                new StoreChange.PutValue(key, ByteString.copyFromUtf8("1")),
+                        new StoreChange.PutValue(key, ByteString.copyFromUtf8("2"))));
         assertThat(names("/s", NameRange.ALL)).containsExactly("g");
         assertThat(store().value(key)).contains(ByteString.copyFromUtf8("2"));
     }
@@ -130,12 +152,17 @@ public abstract class EntryStoreContract {
         for (String name : List.of("b", "ba", "bb", "a", "B", "c", "é", "\uD83D\uDE00", "\uFF5E")) put("/d/" + name, 1);
         put("/d/b/below", 1);
         put("/da", 1);
-        assertThat(names("/d", NameRange.ALL)).containsExactly("B", "a", "b", "ba", "bb", "c", "é", "\uFF5E", "\uD83D\uDE00");
+        assertThat(names("/d", NameRange.ALL))
+                .containsExactly("B", "a", "b", "ba", "bb", "c", "é", "\uFF5E", "\uD83D\uDE00");
         assertThat(names("/d", NameRange.startingWith("b"))).containsExactly("b", "ba", "bb");
         assertThat(names("/d", NameRange.after("b"))).containsExactly("ba", "bb", "c", "é", "\uFF5E", "\uD83D\uDE00");
         assertThat(names("/d", new NameRange("b", true, "b"))).containsExactly("b", "ba", "bb");
-        assertThat(names("/d", new NameRange("aa", true, "b"))).as("a start before the prefix").containsExactly("b", "ba", "bb");
-        assertThat(names("/d", new NameRange("c", false, "b"))).as("a start after the prefix").isEmpty();
+        assertThat(names("/d", new NameRange("aa", true, "b")))
+                .as("a start before the prefix")
+                .containsExactly("b", "ba", "bb");
+        assertThat(names("/d", new NameRange("c", false, "b")))
+                .as("a start after the prefix")
+                .isEmpty();
         assertThat(names("/none", NameRange.ALL)).isEmpty();
         assertThat(names("/", NameRange.ALL)).containsExactly("da");
     }
@@ -169,7 +196,9 @@ public abstract class EntryStoreContract {
         assertThat(store().find(path("/x/y/e/s/g"))).contains(entry("g", 2));
 
         put("/a/d/f", 4);
-        assertThat(store().find(path("/x/y/e/f"))).as("a new directory at the old path is independent").contains(entry("f", 1));
+        assertThat(store().find(path("/x/y/e/f")))
+                .as("a new directory at the old path is independent")
+                .contains(entry("f", 1));
     }
 
     @Test
@@ -221,7 +250,8 @@ public abstract class EntryStoreContract {
                 // If it is found at neither path, it was moved back between the two lookups.
                 boolean seen = false;
                 for (int tries = 0; tries < 1000 && !seen; tries++) {
-                    seen = store().find(path("/a/d/f")).isPresent() || store().find(path("/b/d/f")).isPresent();
+                    seen = store().find(path("/a/d/f")).isPresent()
+                            || store().find(path("/b/d/f")).isPresent();
                 }
                 assertThat(seen).isTrue();
                 reads++;
@@ -273,8 +303,11 @@ public abstract class EntryStoreContract {
 
     protected static Entry entry(String name, long size) {
         boolean directory = size == 7;
-        return Entry.newBuilder().setName(name).setIsDirectory(directory)
-                .setAttributes(FuseAttributes.newBuilder().setFileSize(size).setFileMode(directory ? EntryMode.DIRECTORY : 0))
+        return Entry.newBuilder()
+                .setName(name)
+                .setIsDirectory(directory)
+                .setAttributes(
+                        FuseAttributes.newBuilder().setFileSize(size).setFileMode(directory ? EntryMode.DIRECTORY : 0))
                 .build();
     }
 }

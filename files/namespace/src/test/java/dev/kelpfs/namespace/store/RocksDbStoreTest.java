@@ -50,7 +50,9 @@ class RocksDbStoreTest extends EntryStoreContract {
             assertThat(second.lastNumber(Journal.EVENTS)).isEqualTo(3);
 
             second.apply(List.of(new StoreChange.Put(path("/a/f"), entry("f", 2))));
-            assertThat(second.find(path("/c/f"))).as("a new directory gets a new id").isEmpty();
+            assertThat(second.find(path("/c/f")))
+                    .as("a new directory gets a new id")
+                    .isEmpty();
         }
     }
 
@@ -60,9 +62,17 @@ class RocksDbStoreTest extends EntryStoreContract {
         Path store = Files.createDirectory(other.resolve("names"));
         String mainClass = RocksDbStoreTest.class.getName() + "$Opens";
         Process process = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + Files.createDirectory(other.resolve("tmp")),
-                "-cp", System.getProperty("java.class.path"), mainClass, store.toString()).inheritIO().start();
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-Djava.io.tmpdir=" + Files.createDirectory(other.resolve("tmp")),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        mainClass,
+                        store.toString())
+                .inheritIO()
+                .start();
         assertThat(process.waitFor()).as("the process was killed").isNotZero();
         try (Stream<Path> left = Files.list(other.resolve("tmp"))) {
             assertThat(left.filter(file -> file.toString().contains("rocksdb"))).isEmpty();
@@ -82,7 +92,9 @@ class RocksDbStoreTest extends EntryStoreContract {
         try (RocksDbStore first = RocksDbStore.open(other.resolve("names"))) {
             assertThat(first.find(path("/a"))).isEmpty();
             assertThatThrownBy(() -> RocksDbStore.open(other.resolve("names")))
-                    .isInstanceOf(IOException.class).hasMessageContaining("names").hasMessageContaining("lock");
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("names")
+                    .hasMessageContaining("lock");
         }
     }
 
@@ -91,6 +103,8 @@ class RocksDbStoreTest extends EntryStoreContract {
         RocksDbStore closed = RocksDbStore.open(other.resolve("names"));
         closed.close();
         closed.close();
-        assertThatThrownBy(() -> closed.find(path("/a"))).isInstanceOf(IOException.class).hasMessageContaining("closed");
+        assertThatThrownBy(() -> closed.find(path("/a")))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("closed");
     }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
-import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.store.MemoryStore;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -37,14 +37,18 @@ class SubscriptionTest {
     void skipsFilteredEventsAndReportsProgress() throws IOException {
         for (int i = 0; i < 2500; i++) create("/a/" + i);
         long last = create("/b/wanted");
-        List<SubscribeMetadataResponse> all = follow(SubscribeMetadataRequest.newBuilder().setPathPrefix("/b"));
+        List<SubscribeMetadataResponse> all =
+                follow(SubscribeMetadataRequest.newBuilder().setPathPrefix("/b"));
         assertThat(all).hasSize(3);
         assertThat(all.subList(0, 2)).allSatisfy(mark -> {
             assertThat(mark.hasEventNotification()).isTrue();
             assertThat(mark.getEventNotification().hasNewEntry()).isFalse();
         });
         assertThat(all.getLast().getTsNs()).isEqualTo(last);
-        assertThat(follow(SubscribeMetadataRequest.newBuilder().setPathPrefix("/b").setSinceNs(last))).isEmpty();
+        assertThat(follow(SubscribeMetadataRequest.newBuilder()
+                        .setPathPrefix("/b")
+                        .setSinceNs(last)))
+                .isEmpty();
     }
 
     @Test
@@ -52,9 +56,13 @@ class SubscriptionTest {
         for (int i = 0; i < 300; i++) create("/a/" + i);
         seconds.addAndGet(300);
         create("/a/new");
-        List<SubscribeMetadataResponse> all = follow(SubscribeMetadataRequest.newBuilder().setClientSupportsBatching(true));
+        List<SubscribeMetadataResponse> all =
+                follow(SubscribeMetadataRequest.newBuilder().setClientSupportsBatching(true));
         assertThat(all.getFirst().getEventsCount()).isEqualTo(255);
-        assertThat(all.stream().mapToInt(message -> 1 + message.getEventsCount()).sum()).isEqualTo(301);
+        assertThat(all.stream()
+                        .mapToInt(message -> 1 + message.getEventsCount())
+                        .sum())
+                .isEqualTo(301);
         assertThat(follow(SubscribeMetadataRequest.newBuilder())).hasSize(301);
     }
 
@@ -65,10 +73,13 @@ class SubscriptionTest {
         long second = create("/a/new");
         log.dropOlderThan(Duration.ofSeconds(50));
         assertThat(follow(SubscribeMetadataRequest.newBuilder())).hasSize(1);
-        assertThatThrownBy(() -> follow(SubscribeMetadataRequest.newBuilder().setSinceNs(first))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> follow(SubscribeMetadataRequest.newBuilder().setSinceNs(first)))
+                .isInstanceOf(IOException.class);
         open();
-        assertThatThrownBy(() -> follow(SubscribeMetadataRequest.newBuilder().setSinceNs(first))).isInstanceOf(IOException.class);
-        assertThat(follow(SubscribeMetadataRequest.newBuilder().setSinceNs(second))).isEmpty();
+        assertThatThrownBy(() -> follow(SubscribeMetadataRequest.newBuilder().setSinceNs(first)))
+                .isInstanceOf(IOException.class);
+        assertThat(follow(SubscribeMetadataRequest.newBuilder().setSinceNs(second)))
+                .isEmpty();
     }
 
     /** Otherwise subscribers would busy-poll the log as soon as any data was deleted. */
@@ -76,7 +87,8 @@ class SubscriptionTest {
     void waitsForEventsNotForOtherChanges() throws Exception {
         long last = create("/a/old");
         StoreTransaction change = log.begin();
-        change.deleteData(List.of(FileChunk.newBuilder().setFileId("3,01637037d6").build()));
+        change.deleteData(
+                List.of(FileChunk.newBuilder().setFileId("3,01637037d6").build()));
         log.commit(change);
         assertThat(log.latestNanos()).isGreaterThan(last);
         assertThat(log.awaitAfter(last, Duration.ofMillis(1))).isFalse();

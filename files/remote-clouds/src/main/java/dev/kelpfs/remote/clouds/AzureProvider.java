@@ -18,10 +18,12 @@ public final class AzureProvider implements StorageProvider {
     public RemoteStorage open(RemoteConf definition, EndpointPolicy endpoints) throws IOException {
         String account = definition.getAzureAccountName();
         if (!account.matches("[a-z0-9]{3,24}")) {
-            throw new IOException("Azure account name must be 3 to 24 lowercase letters and digits, got \"" + account + "\"");
+            throw new IOException(
+                    "Azure account name must be 3 to 24 lowercase letters and digits, got \"" + account + "\"");
         }
         if (definition.getAzureAccountKey().isEmpty()) {
-            throw new IOException("storage " + definition.getName() + " requires an Azure account key; no other authentication method is supported");
+            throw new IOException("storage " + definition.getName()
+                    + " requires an Azure account key; no other authentication method is supported");
         }
         String endpoint = definition.getAzureEndpoint();
         if (!endpoint.isEmpty()) endpoints.check(URI.create(endpoint));

@@ -68,13 +68,17 @@ final class AzureStorage implements RemoteStorage {
      */
     static AzureStorage open(String endpoint, String account, String key, EndpointPolicy endpoints) {
         return new AzureStorage(new BlobServiceClientBuilder()
-                .endpoint(endpoint).credential(new StorageSharedKeyCredential(account, key))
-                .httpClient(new JdkHttpClientBuilder().connectionTimeout(Duration.ofSeconds(10)).build())
+                .endpoint(endpoint)
+                .credential(new StorageSharedKeyCredential(account, key))
+                .httpClient(new JdkHttpClientBuilder()
+                        .connectionTimeout(Duration.ofSeconds(10))
+                        .build())
                 .addPolicy(new HttpPipelineSyncPolicy() {
                     @Override
                     protected void beforeSendingRequest(HttpPipelineCallContext request) {
                         try {
-                            endpoints.check(URI.create(request.getHttpRequest().getUrl().toString()));
+                            endpoints.check(
+                                    URI.create(request.getHttpRequest().getUrl().toString()));
                         } catch (IOException rejected) {
                             // Omit the cause, because the client retries requests that fail with a cause of this type.
                             throw new IllegalStateException(rejected.getMessage());
@@ -82,7 +86,12 @@ final class AzureStorage implements RemoteStorage {
                     }
                 })
                 .retryOptions(new RequestRetryOptions(
-                        RetryPolicyType.EXPONENTIAL, MAX_ATTEMPTS, REQUEST_TIMEOUT_SECONDS, INITIAL_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS, null))
+                        RetryPolicyType.EXPONENTIAL,
+                        MAX_ATTEMPTS,
+                        REQUEST_TIMEOUT_SECONDS,
+                        INITIAL_BACKOFF_MILLIS,
+                        MAX_BACKOFF_MILLIS,
+                        null))
                 .buildClient());
     }
 
@@ -91,9 +100,11 @@ final class AzureStorage implements RemoteStorage {
             return request.get();
         } catch (BlobStorageException rejected) {
             String message = operation + " failed: " + rejected.getStatusCode() + " " + rejected.getErrorCode();
-            boolean isRejection = rejected.getStatusCode() < SERVER_ERROR && rejected.getStatusCode() != TOO_MANY_REQUESTS;
+            boolean isRejection =
+                    rejected.getStatusCode() < SERVER_ERROR && rejected.getStatusCode() != TOO_MANY_REQUESTS;
             throw affectsAllObjects(rejected)
-                    ? new StorageUnavailableException(message, rejected, isRejection) : new IOException(message, rejected);
+                    ? new StorageUnavailableException(message, rejected, isRejection)
+                    : new IOException(message, rejected);
         } catch (RuntimeException failed) {
             // The library wraps connection errors in several different ways.
             Throwable root = failed;
@@ -104,7 +115,9 @@ final class AzureStorage implements RemoteStorage {
 
     private static boolean affectsAllObjects(BlobStorageException rejected) {
         int status = rejected.getStatusCode();
-        return status >= SERVER_ERROR || status == FORBIDDEN || status == TOO_MANY_REQUESTS
+        return status >= SERVER_ERROR
+                || status == FORBIDDEN
+                || status == TOO_MANY_REQUESTS
                 || BlobErrorCode.CONTAINER_NOT_FOUND.equals(rejected.getErrorCode());
     }
 
@@ -126,7 +139,11 @@ final class AzureStorage implements RemoteStorage {
 
     @Override
     public List<String> buckets() throws IOException {
-        return call("container listing", () -> client.listBlobContainers().stream().map(BlobContainerItem::getName).toList());
+        return call(
+                "container listing",
+                () -> client.listBlobContainers().stream()
+                        .map(BlobContainerItem::getName)
+                        .toList());
     }
 
     @Override
@@ -136,18 +153,27 @@ final class AzureStorage implements RemoteStorage {
 
     @Override
     public boolean isEmpty(String bucket) throws IOException {
-        return call("listing of container " + bucket, () -> container(bucket)
-                .listBlobs(new ListBlobsOptions().setMaxResultsPerPage(1), null).stream().findFirst().isEmpty());
+        return call(
+                "listing of container " + bucket,
+                () -> container(bucket).listBlobs(new ListBlobsOptions().setMaxResultsPerPage(1), null).stream()
+                        .findFirst()
+                        .isEmpty());
     }
 
     @Override
     public void list(String bucket, String prefix, ObjectVisitor visitor) throws IOException {
-        var pages = call("listing of container " + bucket,
-                () -> container(bucket).listBlobs(new ListBlobsOptions().setPrefix(prefix), null).iterator());
+        var pages = call(
+                "listing of container " + bucket,
+                () -> container(bucket)
+                        .listBlobs(new ListBlobsOptions().setPrefix(prefix), null)
+                        .iterator());
         while (call("listing of container " + bucket, pages::hasNext)) {
             BlobItem item = pages.next();
-            visitor.visit(new RemoteObject(item.getName(), item.getProperties().getContentLength(),
-                    item.getProperties().getLastModified().toEpochSecond(), unquoted(item.getProperties().getETag())));
+            visitor.visit(new RemoteObject(
+                    item.getName(),
+                    item.getProperties().getContentLength(),
+                    item.getProperties().getLastModified().toEpochSecond(),
+                    unquoted(item.getProperties().getETag())));
         }
     }
 
@@ -158,7 +184,8 @@ final class AzureStorage implements RemoteStorage {
     @Override
     public Optional<RemoteObject> find(String bucket, String key) throws IOException {
         try {
-            BlobProperties found = call("lookup of " + name(bucket, key), () -> blob(bucket, key).getProperties());
+            BlobProperties found = call(
+                    "lookup of " + name(bucket, key), () -> blob(bucket, key).getProperties());
             return Optional.of(new RemoteObject(
                     key, found.getBlobSize(), found.getLastModified().toEpochSecond(), unquoted(found.getETag())));
         } catch (IOException failed) {
@@ -169,9 +196,14 @@ final class AzureStorage implements RemoteStorage {
 
     @Override
     public InputStream open(String bucket, String key, String etag, long offset, long length) throws IOException {
-        BlobRequestConditions ifUnchanged = new BlobRequestConditions().setIfMatch(etag.isEmpty() ? null : "\"" + etag + "\"");
-        return call("read of " + name(bucket, key), () -> blob(bucket, key).openInputStream(
-                new BlobInputStreamOptions().setRange(new BlobRange(offset, length)).setRequestConditions(ifUnchanged)));
+        BlobRequestConditions ifUnchanged =
+                new BlobRequestConditions().setIfMatch(etag.isEmpty() ? null : "\"" + etag + "\"");
+        return call(
+                "read of " + name(bucket, key),
+                () -> blob(bucket, key)
+                        .openInputStream(new BlobInputStreamOptions()
+                                .setRange(new BlobRange(offset, length))
+                                .setRequestConditions(ifUnchanged)));
     }
 
     /**
@@ -185,7 +217,8 @@ final class AzureStorage implements RemoteStorage {
         BlockBlobClient blob = blob(bucket, key).getBlockBlobClient();
         List<String> blocks = new ArrayList<>();
         for (long offset = 0; offset < bytes; offset += blockBytes) {
-            String id = Base64.getEncoder().encodeToString("%08d".formatted(blocks.size()).getBytes(StandardCharsets.US_ASCII));
+            String id = Base64.getEncoder()
+                    .encodeToString("%08d".formatted(blocks.size()).getBytes(StandardCharsets.US_ASCII));
             BinaryData block = BinaryData.fromBytes(read(content, offset, (int) Math.min(blockBytes, bytes - offset)));
             call("upload of " + name(bucket, key), () -> {
                 blob.stageBlock(id, block);
@@ -193,9 +226,12 @@ final class AzureStorage implements RemoteStorage {
             });
             blocks.add(id);
         }
-        BlobHttpHeaders headers = new BlobHttpHeaders().setContentType(mime.isEmpty() ? "application/octet-stream" : mime);
-        call("commit of " + name(bucket, key), () -> blob.commitBlockListWithResponse(
-                new BlockBlobCommitBlockListOptions(blocks).setHeaders(headers), null, Context.NONE));
+        BlobHttpHeaders headers =
+                new BlobHttpHeaders().setContentType(mime.isEmpty() ? "application/octet-stream" : mime);
+        call(
+                "commit of " + name(bucket, key),
+                () -> blob.commitBlockListWithResponse(
+                        new BlockBlobCommitBlockListOptions(blocks).setHeaders(headers), null, Context.NONE));
         return find(bucket, key).orElseThrow(() -> new IOException(name(bucket, key) + " is missing after upload"));
     }
 
@@ -203,15 +239,19 @@ final class AzureStorage implements RemoteStorage {
         try (InputStream in = content.open(offset, length)) {
             byte[] block = in.readNBytes(length);
             if (block.length == length) return block;
-            throw new IOException("content ended after " + (offset + block.length) + " bytes, expected " + (offset + length));
+            throw new IOException(
+                    "content ended after " + (offset + block.length) + " bytes, expected " + (offset + length));
         }
     }
 
     @Override
     public Optional<RemoteObject> copy(String bucket, String fromKey, String toKey) throws IOException {
         try {
-            call("copy of " + name(bucket, fromKey) + " to " + toKey,
-                    () -> blob(bucket, toKey).beginCopy(blob(bucket, fromKey).getBlobUrl(), null).waitForCompletion(COPY_TIMEOUT));
+            call(
+                    "copy of " + name(bucket, fromKey) + " to " + toKey,
+                    () -> blob(bucket, toKey)
+                            .beginCopy(blob(bucket, fromKey).getBlobUrl(), null)
+                            .waitForCompletion(COPY_TIMEOUT));
             return find(bucket, toKey);
         } catch (IOException failed) {
             if (isMissing(failed)) return Optional.empty();

@@ -33,7 +33,9 @@ public final class GoogleProvider implements StorageProvider {
     public RemoteStorage open(RemoteConf definition, EndpointPolicy endpoints) throws IOException {
         String credentials = definition.getGcsGoogleApplicationCredentials();
         if (!credentials.isEmpty() && !credentials.strip().startsWith("{")) {
-            throw new IOException("storage " + definition.getName() + " references a credentials file, which may not exist on other machines;" + " run remote.configure again to store the file's contents");
+            throw new IOException("storage " + definition.getName()
+                    + " references a credentials file, which may not exist on other machines;"
+                    + " run remote.configure again to store the file's contents");
         }
         String emulator = environment.getOrDefault(EMULATOR, "");
         String endpoint = emulator.isEmpty() || emulator.contains("://") ? emulator : "http://" + emulator;

@@ -51,6 +51,7 @@ final class GoogleStorage implements RemoteStorage {
     private static final int MAX_ELAPSED_MILLIS = 30_000;
     /** Buffered in memory per upload, so that a piece can be retried. */
     private static final int PIECE_BYTES = 8 << 20;
+
     private static final int PAGE = 1000;
 
     private final Storage client;
@@ -70,9 +71,12 @@ final class GoogleStorage implements RemoteStorage {
      * @param endpoints restricts where a service account may request tokens
      * @throws IOException if the credentials are unusable
      */
-    static GoogleStorage open(String credentials, String project, String endpoint, EndpointPolicy endpoints) throws IOException {
-        Optional<GoogleCredentials> login = credentials.isEmpty() ? Optional.empty() : Optional.of(login(credentials, endpoints));
-        Storage.Builder client = new Storage.Builder(new NetHttpTransport(), GsonFactory.getDefaultInstance(), requests(login))
+    static GoogleStorage open(String credentials, String project, String endpoint, EndpointPolicy endpoints)
+            throws IOException {
+        Optional<GoogleCredentials> login =
+                credentials.isEmpty() ? Optional.empty() : Optional.of(login(credentials, endpoints));
+        Storage.Builder client = new Storage.Builder(
+                        new NetHttpTransport(), GsonFactory.getDefaultInstance(), requests(login))
                 .setApplicationName("Kelp");
         if (!endpoint.isEmpty()) client.setRootUrl(endpoint.endsWith("/") ? endpoint : endpoint + "/");
         boolean isKnown = project.isEmpty() && login.isPresent() && login.get() instanceof ServiceAccountCredentials;
@@ -87,14 +91,17 @@ final class GoogleStorage implements RemoteStorage {
     private static GoogleCredentials login(String credentials, EndpointPolicy endpoints) throws IOException {
         // Check every token connection, because a host name can resolve to a different address at any time and a
         // response can redirect to another host.
-        HttpTransport tokens = new NetHttpTransport.Builder().setConnectionFactory(url -> {
-            endpoints.check(URI.create(url.toString()));
-            return (HttpURLConnection) url.openConnection();
-        }).build();
+        HttpTransport tokens = new NetHttpTransport.Builder()
+                .setConnectionFactory(url -> {
+                    endpoints.check(URI.create(url.toString()));
+                    return (HttpURLConnection) url.openConnection();
+                })
+                .build();
         GoogleCredentials login = GoogleCredentials.fromStream(
                 new ByteArrayInputStream(credentials.getBytes(StandardCharsets.UTF_8)), () -> tokens);
         if (login instanceof ServiceAccountCredentials account) endpoints.check(account.getTokenServerUri());
-        else if (!(login instanceof UserCredentials)) throw new IOException("credentials must be for a service account or a user");
+        else if (!(login instanceof UserCredentials))
+            throw new IOException("credentials must be for a service account or a user");
         return login.createScoped(StorageScopes.DEVSTORAGE_FULL_CONTROL);
     }
 
@@ -109,15 +116,20 @@ final class GoogleStorage implements RemoteStorage {
 
     private static void configureRetries(HttpRequest request, HttpUnsuccessfulResponseHandler login) {
         HttpUnsuccessfulResponseHandler busy = new HttpBackOffUnsuccessfulResponseHandler(backoff())
-                .setBackOffRequired(response -> response.getStatusCode() >= SERVER_ERROR || response.getStatusCode() == TOO_MANY_REQUESTS);
-        request.setConnectTimeout(CONNECT_TIMEOUT_MILLIS).setReadTimeout(READ_TIMEOUT_MILLIS)
+                .setBackOffRequired(response ->
+                        response.getStatusCode() >= SERVER_ERROR || response.getStatusCode() == TOO_MANY_REQUESTS);
+        request.setConnectTimeout(CONNECT_TIMEOUT_MILLIS)
+                .setReadTimeout(READ_TIMEOUT_MILLIS)
                 .setIOExceptionHandler(new HttpBackOffIOExceptionHandler(backoff()))
-                .setUnsuccessfulResponseHandler((sent, response, canRetry) ->
-                        login.handleResponse(sent, response, canRetry) || busy.handleResponse(sent, response, canRetry));
+                .setUnsuccessfulResponseHandler(
+                        (sent, response, canRetry) -> login.handleResponse(sent, response, canRetry)
+                                || busy.handleResponse(sent, response, canRetry));
     }
 
     private static ExponentialBackOff backoff() {
-        return new ExponentialBackOff.Builder().setMaxElapsedTimeMillis(MAX_ELAPSED_MILLIS).build();
+        return new ExponentialBackOff.Builder()
+                .setMaxElapsedTimeMillis(MAX_ELAPSED_MILLIS)
+                .build();
     }
 
     /** A request that may fail. */
@@ -130,11 +142,15 @@ final class GoogleStorage implements RemoteStorage {
             return request.send();
         } catch (HttpResponseException rejected) {
             boolean hasReason = rejected instanceof GoogleJsonResponseException json && json.getDetails() != null;
-            String reason = hasReason ? ((GoogleJsonResponseException) rejected).getDetails().getMessage() : rejected.getStatusMessage();
+            String reason = hasReason
+                    ? ((GoogleJsonResponseException) rejected).getDetails().getMessage()
+                    : rejected.getStatusMessage();
             String message = operation + " failed: " + rejected.getStatusCode() + " " + reason;
-            boolean isRejection = rejected.getStatusCode() < SERVER_ERROR && rejected.getStatusCode() != TOO_MANY_REQUESTS;
+            boolean isRejection =
+                    rejected.getStatusCode() < SERVER_ERROR && rejected.getStatusCode() != TOO_MANY_REQUESTS;
             throw affectsAllObjects(rejected.getStatusCode())
-                    ? new StorageUnavailableException(message, rejected, isRejection) : new IOException(message, rejected);
+                    ? new StorageUnavailableException(message, rejected, isRejection)
+                    : new IOException(message, rejected);
         } catch (ContentException content) {
             throw new IOException(operation + " failed: " + content.getMessage(), content);
         } catch (IOException failed) {
@@ -170,7 +186,9 @@ final class GoogleStorage implements RemoteStorage {
         String next = null;
         do {
             String token = next;
-            Buckets page = call("bucket listing", () -> client.buckets().list(project).setPageToken(token).execute());
+            Buckets page = call(
+                    "bucket listing",
+                    () -> client.buckets().list(project).setPageToken(token).execute());
             if (page.getItems() != null) page.getItems().forEach(bucket -> names.add(bucket.getName()));
             next = page.getNextPageToken();
         } while (next != null);
@@ -180,7 +198,11 @@ final class GoogleStorage implements RemoteStorage {
     @Override
     public void createBucket(String name) throws IOException {
         try {
-            call("creation of bucket " + name, () -> client.buckets().insert(project, new Bucket().setName(name)).execute());
+            call(
+                    "creation of bucket " + name,
+                    () -> client.buckets()
+                            .insert(project, new Bucket().setName(name))
+                            .execute());
         } catch (IOException rejected) {
             // Bucket names are globally unique, so the existing bucket may belong to another account.
             if (!isResponse(rejected, CONFLICT) || !buckets().contains(name)) throw rejected;
@@ -189,7 +211,14 @@ final class GoogleStorage implements RemoteStorage {
 
     @Override
     public boolean isEmpty(String bucket) throws IOException {
-        return call("listing of bucket " + bucket, () -> client.objects().list(bucket).setMaxResults(1L).execute().getItems()) == null;
+        return call(
+                        "listing of bucket " + bucket,
+                        () -> client.objects()
+                                .list(bucket)
+                                .setMaxResults(1L)
+                                .execute()
+                                .getItems())
+                == null;
     }
 
     @Override
@@ -197,8 +226,14 @@ final class GoogleStorage implements RemoteStorage {
         String next = null;
         do {
             String token = next;
-            Objects page = call("listing of bucket " + bucket, () ->
-                    client.objects().list(bucket).setPrefix(prefix).setMaxResults((long) PAGE).setPageToken(token).execute());
+            Objects page = call(
+                    "listing of bucket " + bucket,
+                    () -> client.objects()
+                            .list(bucket)
+                            .setPrefix(prefix)
+                            .setMaxResults((long) PAGE)
+                            .setPageToken(token)
+                            .execute());
             if (page.getItems() != null) {
                 for (StorageObject item : page.getItems()) visitor.visit(object(item));
             }
@@ -207,12 +242,15 @@ final class GoogleStorage implements RemoteStorage {
     }
 
     private static RemoteObject object(StorageObject item) {
-        return new RemoteObject(item.getName(), item.getSize().longValue(), item.getUpdated().getValue() / 1000, item.getEtag());
+        return new RemoteObject(
+                item.getName(), item.getSize().longValue(), item.getUpdated().getValue() / 1000, item.getEtag());
     }
 
     private Optional<StorageObject> lookup(String bucket, String key) throws IOException {
         try {
-            return Optional.of(call("lookup of " + name(bucket, key), () -> client.objects().get(bucket, key).execute()));
+            return Optional.of(call(
+                    "lookup of " + name(bucket, key),
+                    () -> client.objects().get(bucket, key).execute()));
         } catch (IOException failed) {
             if (isResponse(failed, NOT_FOUND)) return Optional.empty();
             throw failed;
@@ -283,8 +321,12 @@ final class GoogleStorage implements RemoteStorage {
             while (true) {
                 String next = token;
                 // A large object is copied in several steps.
-                RewriteResponse step = call("copy of " + name(bucket, fromKey) + " to " + toKey, () ->
-                        client.objects().rewrite(bucket, fromKey, bucket, toKey, null).setRewriteToken(next).execute());
+                RewriteResponse step = call(
+                        "copy of " + name(bucket, fromKey) + " to " + toKey,
+                        () -> client.objects()
+                                .rewrite(bucket, fromKey, bucket, toKey, null)
+                                .setRewriteToken(next)
+                                .execute());
                 if (step.getDone()) return Optional.of(object(step.getResource()));
                 token = step.getRewriteToken();
             }
@@ -297,7 +339,9 @@ final class GoogleStorage implements RemoteStorage {
     @Override
     public void delete(String bucket, String key) throws IOException {
         try {
-            call("deletion of " + name(bucket, key), () -> client.objects().delete(bucket, key).execute());
+            call(
+                    "deletion of " + name(bucket, key),
+                    () -> client.objects().delete(bucket, key).execute());
         } catch (IOException failed) {
             if (!isResponse(failed, NOT_FOUND)) throw failed;
         }

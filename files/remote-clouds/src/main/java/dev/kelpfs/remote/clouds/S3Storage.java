@@ -44,6 +44,7 @@ final class S3Storage implements RemoteStorage {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
     /** Time limit until the content starts arriving, including retries, because a client may be waiting. */
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(30);
+
     private static final long MIN_PART_BYTES = 16 << 20;
     private static final int MAX_PARTS = 1000;
     private static final String OCTET_STREAM = "application/octet-stream";
@@ -64,20 +65,25 @@ final class S3Storage implements RemoteStorage {
      */
     static S3Storage open(S3StorageSettings settings, EndpointPolicy endpoints) {
         S3ClientBuilder builder = S3Client.builder()
-                .httpClientBuilder(UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_TIMEOUT).socketTimeout(READ_TIMEOUT))
+                .httpClientBuilder(UrlConnectionHttpClient.builder()
+                        .connectionTimeout(CONNECT_TIMEOUT)
+                        .socketTimeout(READ_TIMEOUT))
                 .region(Region.of(settings.region()))
                 .forcePathStyle(settings.isPathStyle())
                 // Other providers do not support Amazon's newer checksums.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .credentialsProvider(settings.accessKey().isEmpty()
-                        ? AnonymousCredentialsProvider.create()
-                        : StaticCredentialsProvider.create(AwsBasicCredentials.create(settings.accessKey(), settings.secretKey())));
+                .credentialsProvider(
+                        settings.accessKey().isEmpty()
+                                ? AnonymousCredentialsProvider.create()
+                                : StaticCredentialsProvider.create(
+                                        AwsBasicCredentials.create(settings.accessKey(), settings.secretKey())));
         if (!settings.endpoint().isEmpty()) {
             builder.endpointOverride(URI.create(settings.endpoint()))
                     .overrideConfiguration(more -> more.addExecutionInterceptor(new ExecutionInterceptor() {
                         @Override
-                        public void beforeTransmission(Context.BeforeTransmission request, ExecutionAttributes attributes) {
+                        public void beforeTransmission(
+                                Context.BeforeTransmission request, ExecutionAttributes attributes) {
                             try {
                                 endpoints.check(request.httpRequest().getUri());
                             } catch (IOException rejected) {
@@ -95,7 +101,9 @@ final class S3Storage implements RemoteStorage {
         } catch (SdkException failed) {
             String message = operation + " failed: " + failed.getMessage();
             boolean isRejection = failed instanceof S3Exception response && response.statusCode() < SERVER_ERROR;
-            throw affectsAllObjects(failed) ? new StorageUnavailableException(message, failed, isRejection) : new IOException(message, failed);
+            throw affectsAllObjects(failed)
+                    ? new StorageUnavailableException(message, failed, isRejection)
+                    : new IOException(message, failed);
         } catch (UncheckedIOException failed) {
             Throwable cause = Objects.requireNonNull(failed.getCause());
             throw new IOException(operation + " failed: " + cause.getMessage(), cause);
@@ -108,11 +116,14 @@ final class S3Storage implements RemoteStorage {
             if (cause instanceof UncheckedIOException) return false;
         }
         return !(failure instanceof S3Exception s3)
-                || s3.statusCode() >= SERVER_ERROR || s3.statusCode() == FORBIDDEN || isBucketMissing(s3);
+                || s3.statusCode() >= SERVER_ERROR
+                || s3.statusCode() == FORBIDDEN
+                || isBucketMissing(s3);
     }
 
     private static boolean isBucketMissing(S3Exception failure) {
-        return failure.awsErrorDetails() != null && "NoSuchBucket".equals(failure.awsErrorDetails().errorCode());
+        return failure.awsErrorDetails() != null
+                && "NoSuchBucket".equals(failure.awsErrorDetails().errorCode());
     }
 
     private static boolean isMissing(IOException failure) {
@@ -125,19 +136,25 @@ final class S3Storage implements RemoteStorage {
 
     @Override
     public List<String> buckets() throws IOException {
-        return call("bucket listing", () -> client.listBuckets().buckets().stream().map(Bucket::name).toList());
+        return call(
+                "bucket listing",
+                () -> client.listBuckets().buckets().stream().map(Bucket::name).toList());
     }
 
     @Override
     public void createBucket(String name) throws IOException {
         // Amazon also requires the region as a location constraint, except in us-east-1; other providers do not support
         // that.
-        boolean needsLocationConstraint = settings.endpoint().isEmpty() && !settings.region().equals("us-east-1");
+        boolean needsLocationConstraint =
+                settings.endpoint().isEmpty() && !settings.region().equals("us-east-1");
         try {
-            call("creation of bucket " + name, () -> client.createBucket(request -> {
-                request.bucket(name);
-                if (needsLocationConstraint) request.createBucketConfiguration(place -> place.locationConstraint(settings.region()));
-            }));
+            call(
+                    "creation of bucket " + name,
+                    () -> client.createBucket(request -> {
+                        request.bucket(name);
+                        if (needsLocationConstraint)
+                            request.createBucketConfiguration(place -> place.locationConstraint(settings.region()));
+                    }));
         } catch (IOException failed) {
             if (!(failed.getCause() instanceof BucketAlreadyOwnedByYouException)) throw failed;
         }
@@ -145,8 +162,11 @@ final class S3Storage implements RemoteStorage {
 
     @Override
     public boolean isEmpty(String bucket) throws IOException {
-        return call("listing of bucket " + bucket,
-                () -> client.listObjectsV2(request -> request.bucket(bucket).maxKeys(1)).contents().isEmpty());
+        return call(
+                "listing of bucket " + bucket,
+                () -> client.listObjectsV2(request -> request.bucket(bucket).maxKeys(1))
+                        .contents()
+                        .isEmpty());
     }
 
     @Override
@@ -154,10 +174,13 @@ final class S3Storage implements RemoteStorage {
         String next = null;
         do {
             String token = next;
-            var page = call("listing of bucket " + bucket,
-                    () -> client.listObjectsV2(request -> request.bucket(bucket).prefix(prefix).continuationToken(token)));
+            var page = call(
+                    "listing of bucket " + bucket,
+                    () -> client.listObjectsV2(
+                            request -> request.bucket(bucket).prefix(prefix).continuationToken(token)));
             for (var object : page.contents()) {
-                visitor.visit(new RemoteObject(object.key(), object.size(), object.lastModified().getEpochSecond(), unquoted(object.eTag())));
+                visitor.visit(new RemoteObject(
+                        object.key(), object.size(), object.lastModified().getEpochSecond(), unquoted(object.eTag())));
             }
             next = Boolean.TRUE.equals(page.isTruncated()) ? page.nextContinuationToken() : null;
         } while (next != null);
@@ -170,8 +193,9 @@ final class S3Storage implements RemoteStorage {
     @Override
     public Optional<RemoteObject> find(String bucket, String key) throws IOException {
         try {
-            HeadObjectResponse found =
-                    call("lookup of " + name(bucket, key), () -> client.headObject(request -> request.bucket(bucket).key(key)));
+            HeadObjectResponse found = call(
+                    "lookup of " + name(bucket, key),
+                    () -> client.headObject(request -> request.bucket(bucket).key(key)));
             return Optional.of(new RemoteObject(
                     key, found.contentLength(), found.lastModified().getEpochSecond(), unquoted(found.eTag())));
         } catch (IOException failed) {
@@ -182,11 +206,15 @@ final class S3Storage implements RemoteStorage {
 
     @Override
     public InputStream open(String bucket, String key, String etag, long offset, long length) throws IOException {
-        return call("read of " + name(bucket, key), () -> client.getObject(request -> {
-            request.bucket(bucket).key(key).range("bytes=" + offset + "-" + (offset + length - 1))
-                    .overrideConfiguration(limits -> limits.apiCallTimeout(OPEN_TIMEOUT));
-            if (!etag.isEmpty()) request.ifMatch("\"" + etag + "\"");
-        }));
+        return call(
+                "read of " + name(bucket, key),
+                () -> client.getObject(request -> {
+                    request.bucket(bucket)
+                            .key(key)
+                            .range("bytes=" + offset + "-" + (offset + length - 1))
+                            .overrideConfiguration(limits -> limits.apiCallTimeout(OPEN_TIMEOUT));
+                    if (!etag.isEmpty()) request.ifMatch("\"" + etag + "\"");
+                }));
     }
 
     @Override
@@ -195,10 +223,14 @@ final class S3Storage implements RemoteStorage {
         if (bytes > MIN_PART_BYTES) {
             putMultipart(bucket, key, content, bytes, type);
         } else {
-            call("upload of " + name(bucket, key), () -> client.putObject(request -> {
-                request.bucket(bucket).key(key).contentType(type);
-                if (!settings.storageClass().isEmpty()) request.storageClass(settings.storageClass());
-            }, body(content, 0, bytes, type)));
+            call(
+                    "upload of " + name(bucket, key),
+                    () -> client.putObject(
+                            request -> {
+                                request.bucket(bucket).key(key).contentType(type);
+                                if (!settings.storageClass().isEmpty()) request.storageClass(settings.storageClass());
+                            },
+                            body(content, 0, bytes, type)));
         }
         // Look the object up again, because that is the only way to get the modification time that listings will
         // report.
@@ -206,39 +238,55 @@ final class S3Storage implements RemoteStorage {
     }
 
     private static RequestBody body(Content content, long offset, long bytes, String type) {
-        return RequestBody.fromContentProvider(() -> {
-            try {
-                return bytes == 0 ? InputStream.nullInputStream() : content.open(offset, bytes);
-            } catch (IOException unreadable) {
-                throw new UncheckedIOException(unreadable);
-            }
-        }, bytes, type);
+        return RequestBody.fromContentProvider(
+                () -> {
+                    try {
+                        return bytes == 0 ? InputStream.nullInputStream() : content.open(offset, bytes);
+                    } catch (IOException unreadable) {
+                        throw new UncheckedIOException(unreadable);
+                    }
+                },
+                bytes,
+                type);
     }
 
     private void putMultipart(String bucket, String key, Content content, long bytes, String type) throws IOException {
         long partBytes = MIN_PART_BYTES;
         while (bytes / partBytes >= MAX_PARTS) partBytes *= 4;
-        String upload = call("upload of " + name(bucket, key), () -> client.createMultipartUpload(request -> {
-            request.bucket(bucket).key(key).contentType(type);
-            if (!settings.storageClass().isEmpty()) request.storageClass(settings.storageClass());
-        }).uploadId());
+        String upload = call(
+                "upload of " + name(bucket, key),
+                () -> client.createMultipartUpload(request -> {
+                            request.bucket(bucket).key(key).contentType(type);
+                            if (!settings.storageClass().isEmpty()) request.storageClass(settings.storageClass());
+                        })
+                        .uploadId());
         try {
             List<CompletedPart> parts = new ArrayList<>();
             for (long offset = 0; offset < bytes; offset += partBytes) {
                 int number = parts.size() + 1;
                 long from = offset;
                 long length = Math.min(partBytes, bytes - offset);
-                String etag = call("upload of part " + number + " of " + name(bucket, key), () -> client.uploadPart(
-                        request -> request.bucket(bucket).key(key).uploadId(upload).partNumber(number),
-                        body(content, from, length, type)).eTag());
+                String etag = call(
+                        "upload of part " + number + " of " + name(bucket, key),
+                        () -> client.uploadPart(
+                                        request -> request.bucket(bucket)
+                                                .key(key)
+                                                .uploadId(upload)
+                                                .partNumber(number),
+                                        body(content, from, length, type))
+                                .eTag());
                 parts.add(CompletedPart.builder().partNumber(number).eTag(etag).build());
             }
-            call("completion of the upload of " + name(bucket, key), () -> client.completeMultipartUpload(
-                    request -> request.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts))));
+            call(
+                    "completion of the upload of " + name(bucket, key),
+                    () -> client.completeMultipartUpload(request ->
+                            request.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts))));
         } catch (IOException failed) {
             try {
-                call("abort of the failed upload of " + name(bucket, key),
-                        () -> client.abortMultipartUpload(request -> request.bucket(bucket).key(key).uploadId(upload)));
+                call(
+                        "abort of the failed upload of " + name(bucket, key),
+                        () -> client.abortMultipartUpload(
+                                request -> request.bucket(bucket).key(key).uploadId(upload)));
             } catch (IOException abortFailure) {
                 failed.addSuppressed(abortFailure);
             }
@@ -249,8 +297,12 @@ final class S3Storage implements RemoteStorage {
     @Override
     public Optional<RemoteObject> copy(String bucket, String fromKey, String toKey) throws IOException {
         try {
-            call("copy of " + name(bucket, fromKey) + " to " + toKey, () -> client.copyObject(request ->
-                    request.sourceBucket(bucket).sourceKey(fromKey).destinationBucket(bucket).destinationKey(toKey)));
+            call(
+                    "copy of " + name(bucket, fromKey) + " to " + toKey,
+                    () -> client.copyObject(request -> request.sourceBucket(bucket)
+                            .sourceKey(fromKey)
+                            .destinationBucket(bucket)
+                            .destinationKey(toKey)));
             return find(bucket, toKey);
         } catch (IOException failed) {
             if (isMissing(failed)) return Optional.empty();
@@ -261,7 +313,9 @@ final class S3Storage implements RemoteStorage {
     @Override
     public void delete(String bucket, String key) throws IOException {
         try {
-            call("deletion of " + name(bucket, key), () -> client.deleteObject(request -> request.bucket(bucket).key(key)));
+            call(
+                    "deletion of " + name(bucket, key),
+                    () -> client.deleteObject(request -> request.bucket(bucket).key(key)));
         } catch (IOException failed) {
             if (!isMissing(failed)) throw failed;
         }

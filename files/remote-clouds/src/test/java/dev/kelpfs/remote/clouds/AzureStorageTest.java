@@ -16,36 +16,52 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class AzureStorageTest {
     /** Azurite's built-in account. */
     private static final String ACCOUNT = "devstoreaccount1";
-    private static final String KEY = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw==";
+
+    private static final String KEY =
+            "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw==";
 
     private static RemoteStorage open(String endpoint, String key) throws IOException {
-        return RemoteStorages.open(RemoteConf.newBuilder().setName("cloud").setType("azure").setAzureAccountName(ACCOUNT)
-                .setAzureAccountKey(key).setAzureEndpoint(endpoint).build(), EndpointPolicy.ANY);
+        return RemoteStorages.open(
+                RemoteConf.newBuilder()
+                        .setName("cloud")
+                        .setType("azure")
+                        .setAzureAccountName(ACCOUNT)
+                        .setAzureAccountKey(key)
+                        .setAzureEndpoint(endpoint)
+                        .build(),
+                EndpointPolicy.ANY);
     }
 
     @Test
     void requiresAccountKey() {
-        assertThatThrownBy(() -> open("http://127.0.0.1:1/" + ACCOUNT, "")).hasMessageContaining("requires an Azure account key");
+        assertThatThrownBy(() -> open("http://127.0.0.1:1/" + ACCOUNT, ""))
+                .hasMessageContaining("requires an Azure account key");
     }
 
     @Test
     void unreachableStorageIsOutage() throws IOException {
         try (RemoteStorage storage = open("http://127.0.0.1:1/" + ACCOUNT, KEY)) {
-            assertThatThrownBy(storage::buckets).isInstanceOfSatisfying(
-                    IOException.class, failure -> assertThat(RemoteStorages.isOutage(failure)).isTrue());
+            assertThatThrownBy(storage::buckets)
+                    .isInstanceOfSatisfying(
+                            IOException.class,
+                            failure ->
+                                    assertThat(RemoteStorages.isOutage(failure)).isTrue());
         }
     }
 
     @Test
     void checksEndpointPolicyOnEachRequest() throws IOException {
-        try (RemoteStorage storage = AzureStorage.open("http://198.18.0.1/" + ACCOUNT, ACCOUNT, KEY, EndpointPolicy.CONFIGURED)) {
+        try (RemoteStorage storage =
+                AzureStorage.open("http://198.18.0.1/" + ACCOUNT, ACCOUNT, KEY, EndpointPolicy.CONFIGURED)) {
             assertThatThrownBy(storage::buckets).hasMessageContaining("allowUntrustedRemoteEndpoints");
         }
     }
 
     @Test
     @EnabledIfSystemProperty(
-            named = "kelp.azurite", matches = "http.*", disabledReason = "files/remote-clouds/real-clouds starts an emulator")
+            named = "kelp.azurite",
+            matches = "http.*",
+            disabledReason = "files/remote-clouds/real-clouds starts an emulator")
     void blobsAreStoredReadCopiedAndDeleted() throws IOException {
         try (RemoteStorage storage = open(System.getProperty("kelp.azurite") + "/" + ACCOUNT, KEY)) {
             StorageContract.check(storage, "kelp-" + UUID.randomUUID());

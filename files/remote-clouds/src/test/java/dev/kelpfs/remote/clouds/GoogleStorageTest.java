@@ -16,8 +16,12 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /** Tests against an emulator, which {@code real-clouds} starts. */
 class GoogleStorageTest {
     private static RemoteStorage open(String emulator, String credentials) throws IOException {
-        RemoteConf definition = RemoteConf.newBuilder().setName("cloud").setType("gcs").setGcsProjectId("test")
-                .setGcsGoogleApplicationCredentials(credentials).build();
+        RemoteConf definition = RemoteConf.newBuilder()
+                .setName("cloud")
+                .setType("gcs")
+                .setGcsProjectId("test")
+                .setGcsGoogleApplicationCredentials(credentials)
+                .build();
         return new GoogleProvider(Map.of("STORAGE_EMULATOR_HOST", emulator)).open(definition, EndpointPolicy.ANY);
     }
 
@@ -29,14 +33,19 @@ class GoogleStorageTest {
 
     @Test
     @EnabledIfSystemProperty(
-            named = "kelp.google", matches = "http.*", disabledReason = "files/remote-clouds/real-clouds starts an emulator")
+            named = "kelp.google",
+            matches = "http.*",
+            disabledReason = "files/remote-clouds/real-clouds starts an emulator")
     void objectsAreStoredReadCopiedAndDeleted() throws IOException {
         try (RemoteStorage storage = open(System.getProperty("kelp.google"), "")) {
             StorageContract.check(storage, "kelp-" + UUID.randomUUID());
         }
         try (RemoteStorage storage = open("127.0.0.1:1", "")) {
-            assertThatThrownBy(storage::buckets).isInstanceOfSatisfying(
-                    IOException.class, failure -> assertThat(RemoteStorages.isOutage(failure)).isTrue());
+            assertThatThrownBy(storage::buckets)
+                    .isInstanceOfSatisfying(
+                            IOException.class,
+                            failure ->
+                                    assertThat(RemoteStorages.isOutage(failure)).isTrue());
         }
     }
 }

@@ -32,7 +32,11 @@ final class StorageContract {
         assertThat(storage.isEmpty(bucket)).isTrue();
 
         RemoteObject object = storage.put(
-                bucket, "a b/ü.bin", (offset, length) -> new ByteArrayInputStream(large, (int) offset, (int) length), large.length, "");
+                bucket,
+                "a b/ü.bin",
+                (offset, length) -> new ByteArrayInputStream(large, (int) offset, (int) length),
+                large.length,
+                "");
         assertThat(object.bytes()).isEqualTo(large.length);
         storage.put(bucket, "empty", (offset, length) -> InputStream.nullInputStream(), 0, "text/plain");
         assertThat(storage.isEmpty(bucket)).isFalse();
@@ -40,13 +44,14 @@ final class StorageContract {
             assertThat(in.readAllBytes()).isEqualTo(Arrays.copyOfRange(large, 5_000_000, 5_001_000));
         }
         assertThatThrownBy(() -> {
-            try (InputStream in = storage.open(bucket, "a b/ü.bin", "0x0", 0, 10)) {
-                in.readAllBytes();
-            }
-        }).isInstanceOf(IOException.class);
+                    try (InputStream in = storage.open(bucket, "a b/ü.bin", "0x0", 0, 10)) {
+                        in.readAllBytes();
+                    }
+                })
+                .isInstanceOf(IOException.class);
 
-        assertThat(storage.copy(bucket, "a b/ü.bin", "copy")).hasValueSatisfying(
-                copy -> assertThat(copy.bytes()).isEqualTo(large.length));
+        assertThat(storage.copy(bucket, "a b/ü.bin", "copy"))
+                .hasValueSatisfying(copy -> assertThat(copy.bytes()).isEqualTo(large.length));
         assertThat(storage.copy(bucket, "missing", "copy")).isEmpty();
         List<String> keys = new ArrayList<>();
         storage.list(bucket, "", each -> keys.add(each.key()));

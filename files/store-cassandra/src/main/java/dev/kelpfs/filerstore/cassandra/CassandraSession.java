@@ -41,7 +41,9 @@ final class CassandraSession implements AutoCloseable {
     static CassandraSession open(StoreSettings settings) throws ConfigurationException, IOException {
         List<String> hosts = settings.texts("hosts");
         String keyspace = settings.text("keyspace", "");
-        if (hosts.isEmpty()) throw new ConfigurationException(settings.key("hosts") + " is required; set it to a list of hosts and ports");
+        if (hosts.isEmpty())
+            throw new ConfigurationException(
+                    settings.key("hosts") + " is required; set it to a list of hosts and ports");
         if (keyspace.isEmpty()) throw new ConfigurationException(settings.key("keyspace") + " is required");
         String description = "Cassandra at " + String.join(", ", hosts) + ", keyspace " + keyspace;
         CqlSessionBuilder builder = CqlSession.builder()
@@ -55,13 +57,17 @@ final class CassandraSession implements AutoCloseable {
         if (!dataCenter.isEmpty()) builder.withLocalDatacenter(dataCenter);
         if (isEncrypted(settings)) {
             builder.withSslEngineFactory(new ProgrammaticSslEngineFactory(
-                    settings.tls("ssl_ca_path", "ssl_cert_path", "ssl_key_path"), null,
+                    settings.tls("ssl_ca_path", "ssl_cert_path", "ssl_key_path"),
+                    null,
                     settings.flag("ssl_enable_host_verification", true)));
         }
         try {
             return new CassandraSession(builder.build(), description);
         } catch (InvalidKeyspaceException missing) {
-            throw new IOException(description + ": the keyspace does not exist. Create it first, for example with CREATE KEYSPACE " + keyspace + " WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 3};", missing);
+            throw new IOException(
+                    description + ": the keyspace does not exist. Create it first, for example with CREATE KEYSPACE "
+                            + keyspace + " WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 3};",
+                    missing);
         } catch (DriverException | IllegalStateException failed) {
             throw new IOException("cannot connect to " + description + ": " + reason(failed), failed);
         }
@@ -97,11 +103,14 @@ final class CassandraSession implements AutoCloseable {
         boolean hasPort = colon > 0 && (host.indexOf(':') == colon || host.charAt(colon - 1) == ']');
         try {
             int port = hasPort ? Integer.parseInt(host.substring(colon + 1)) : DEFAULT_PORT;
-            if (port > 0 && port <= MAX_PORT) return new InetSocketAddress(hasPort ? host.substring(0, colon) : host, port);
+            if (port > 0 && port <= MAX_PORT)
+                return new InetSocketAddress(hasPort ? host.substring(0, colon) : host, port);
         } catch (NumberFormatException notANumber) {
-            throw new ConfigurationException(settings.key("hosts") + " must contain addresses such as db1:9042, got " + host, notANumber);
+            throw new ConfigurationException(
+                    settings.key("hosts") + " must contain addresses such as db1:9042, got " + host, notANumber);
         }
-        throw new ConfigurationException("ports in " + settings.key("hosts") + " must be between 1 and " + MAX_PORT + ", got " + host);
+        throw new ConfigurationException(
+                "ports in " + settings.key("hosts") + " must be between 1 and " + MAX_PORT + ", got " + host);
     }
 
     IOException failure(Throwable failed) {
@@ -111,7 +120,8 @@ final class CassandraSession implements AutoCloseable {
     /** Returns the first node's error, because the driver's own message lists every node. */
     private static String reason(Throwable failed) {
         if (failed instanceof AllNodesFailedException all && !all.getAllErrors().isEmpty()) {
-            List<Throwable> errors = new ArrayList<>(all.getAllErrors().values().iterator().next());
+            List<Throwable> errors =
+                    new ArrayList<>(all.getAllErrors().values().iterator().next());
             return reason(errors.getLast());
         }
         return String.valueOf(failed.getMessage());

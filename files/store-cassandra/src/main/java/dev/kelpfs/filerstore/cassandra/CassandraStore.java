@@ -89,7 +89,8 @@ final class CassandraStore implements FilerStore {
         Deque<CompletionStage<AsyncResultSet>> inFlight = new ArrayDeque<>();
         try {
             for (RowChange change : changes) {
-                if (inFlight.size() == MAX_CONCURRENT_REQUESTS) inFlight.remove().toCompletableFuture().join();
+                if (inFlight.size() == MAX_CONCURRENT_REQUESTS)
+                    inFlight.remove().toCompletableFuture().join();
                 inFlight.add(session.cql.executeAsync(table.change(change)));
             }
             while (!inFlight.isEmpty()) inFlight.remove().toCompletableFuture().join();

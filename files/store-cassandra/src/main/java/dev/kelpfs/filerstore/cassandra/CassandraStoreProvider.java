@@ -20,7 +20,8 @@ public final class CassandraStoreProvider implements FilerStoreProvider {
         CassandraSession session = CassandraSession.open(settings);
         try {
             UnlistedDirectories unlisted = UnlistedDirectories.of(settings);
-            return new CassandraStore(session, CassandraTable.open(session, settings.type().equals("cassandra2"), unlisted), unlisted);
+            return new CassandraStore(
+                    session, CassandraTable.open(session, settings.type().equals("cassandra2"), unlisted), unlisted);
         } catch (IOException | RuntimeException failed) {
             session.close();
             throw failed;

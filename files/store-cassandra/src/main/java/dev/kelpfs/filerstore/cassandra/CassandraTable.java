@@ -34,6 +34,7 @@ final class CassandraTable {
     private static final int HASH_DIGITS = 4;
     /** Cassandra rejects TTLs above 20 years. */
     private static final int MAX_TTL_SECONDS = 20 * 365 * 24 * 3600;
+
     private static final String COLUMNS = "directory varchar, name varchar, meta blob, PRIMARY KEY (";
 
     private final boolean hasHash;
@@ -50,29 +51,38 @@ final class CassandraTable {
         this.unlisted = unlisted;
         String directory = hasHash ? "dirhash = ? AND directory = ?" : "directory = ?";
         this.find = session.cql.prepare("SELECT meta FROM filemeta WHERE " + directory + " AND name = ?");
-        this.listAfter = session.cql.prepare("SELECT name, meta FROM filemeta WHERE " + directory + " AND name > ? LIMIT ?");
-        this.listFrom = session.cql.prepare("SELECT name, meta FROM filemeta WHERE " + directory + " AND name >= ? LIMIT ?");
-        this.put = session.cql.prepare(hasHash
-                ? "INSERT INTO filemeta (dirhash, directory, name, meta) VALUES (?, ?, ?, ?) USING TTL ?"
-                : "INSERT INTO filemeta (directory, name, meta) VALUES (?, ?, ?) USING TTL ?");
+        this.listAfter =
+                session.cql.prepare("SELECT name, meta FROM filemeta WHERE " + directory + " AND name > ? LIMIT ?");
+        this.listFrom =
+                session.cql.prepare("SELECT name, meta FROM filemeta WHERE " + directory + " AND name >= ? LIMIT ?");
+        this.put = session.cql.prepare(
+                hasHash
+                        ? "INSERT INTO filemeta (dirhash, directory, name, meta) VALUES (?, ?, ?, ?) USING TTL ?"
+                        : "INSERT INTO filemeta (directory, name, meta) VALUES (?, ?, ?) USING TTL ?");
         this.delete = session.cql.prepare("DELETE FROM filemeta WHERE " + directory + " AND name = ?");
         this.clear = session.cql.prepare("DELETE FROM filemeta WHERE " + directory);
     }
 
     /** Prepares the statements, creating the table if it is missing. */
-    static CassandraTable open(CassandraSession session, boolean hasHash, UnlistedDirectories unlisted) throws IOException {
+    static CassandraTable open(CassandraSession session, boolean hasHash, UnlistedDirectories unlisted)
+            throws IOException {
         try {
             return new CassandraTable(session, hasHash, unlisted);
         } catch (InvalidQueryException missing) {
-            String create = "CREATE TABLE IF NOT EXISTS filemeta (" + (hasHash
-                    ? "dirhash bigint, " + COLUMNS + "(dirhash, directory), name)) WITH CLUSTERING ORDER BY (name ASC)"
-                    : COLUMNS + "directory, name))");
+            String create = "CREATE TABLE IF NOT EXISTS filemeta ("
+                    + (hasHash
+                            ? "dirhash bigint, " + COLUMNS
+                                    + "(dirhash, directory), name)) WITH CLUSTERING ORDER BY (name ASC)"
+                            : COLUMNS + "directory, name))");
             try {
                 session.cql.execute(create);
                 return new CassandraTable(session, hasHash, unlisted);
             } catch (DriverException createFailure) {
                 createFailure.addSuppressed(missing);
-                throw new IOException(session + ": table filemeta is missing or has different columns, and could not be created: " + createFailure.getMessage() + ". Run: " + create + ";", createFailure);
+                throw new IOException(
+                        session + ": table filemeta is missing or has different columns, and could not be created: "
+                                + createFailure.getMessage() + ". Run: " + create + ";",
+                        createFailure);
             }
         } catch (DriverException failed) {
             throw session.failure(failed);
@@ -96,14 +106,16 @@ final class CassandraTable {
             case RowChange.Put row -> put(row.directory(), row.name(), row.value(), row.secondsToLive());
             case RowChange.Delete row -> delete.bind(row(row.directory(), row.name()));
             case RowChange.Clear all -> clear.bind(bindValues(all.directory()));
-            case RowChange.PutValue value -> value.value().length == 0
-                    ? delete.bind(bindValues(directoryOf(value.key()), nameOf(value.key())))
-                    : put(directoryOf(value.key()), nameOf(value.key()), value.value(), 0);
+            case RowChange.PutValue value ->
+                value.value().length == 0
+                        ? delete.bind(bindValues(directoryOf(value.key()), nameOf(value.key())))
+                        : put(directoryOf(value.key()), nameOf(value.key()), value.value(), 0);
         };
     }
 
     private BoundStatement put(String directory, String name, byte[] value, int secondsToLive) {
-        return put.bind(row(directory, name, ByteBuffer.wrap(value), secondsToLive > MAX_TTL_SECONDS ? 0 : secondsToLive));
+        return put.bind(
+                row(directory, name, ByteBuffer.wrap(value), secondsToLive > MAX_TTL_SECONDS ? 0 : secondsToLive));
     }
 
     private Object[] row(String directory, String name, Object... more) {
@@ -111,7 +123,11 @@ final class CassandraTable {
         List<Object> values = new ArrayList<>();
         values.add(isListed ? name : "");
         values.addAll(Arrays.asList(more));
-        return bindValues(isListed ? directory : HexFormat.of().toHexDigits(hash(directory)).substring(0, HASH_DIGITS) + name, values.toArray());
+        return bindValues(
+                isListed
+                        ? directory
+                        : HexFormat.of().toHexDigits(hash(directory)).substring(0, HASH_DIGITS) + name,
+                values.toArray());
     }
 
     private Object[] bindValues(String directory, Object... more) {
@@ -131,7 +147,8 @@ final class CassandraTable {
     }
 
     private static String nameOf(byte[] key) {
-        return key.length <= KEY_BYTES_IN_DIRECTORY ? ""
+        return key.length <= KEY_BYTES_IN_DIRECTORY
+                ? ""
                 : Base64.getEncoder().encodeToString(Arrays.copyOfRange(key, KEY_BYTES_IN_DIRECTORY, key.length));
     }
 }

@@ -40,6 +40,7 @@ final class EtcdConnections implements AutoCloseable {
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
     /** How long to keep retrying unavailable members, which gives the others time to elect a leader. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(3);
+
     private static final long RETRY_BACKOFF_MILLIS = 50;
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -54,7 +55,8 @@ final class EtcdConnections implements AutoCloseable {
     /** Whether etcd reported that authentication is disabled, although credentials are configured. */
     private volatile boolean isAuthDisabled;
 
-    private EtcdConnections(String description, List<ManagedChannel> members, Duration timeout, AuthenticateRequest login) {
+    private EtcdConnections(
+            String description, List<ManagedChannel> members, Duration timeout, AuthenticateRequest login) {
         this.description = description;
         this.members = members;
         this.timeout = timeout;
@@ -63,20 +65,27 @@ final class EtcdConnections implements AutoCloseable {
 
     /** Creates the channels without connecting yet. */
     static EtcdConnections open(StoreSettings settings) throws ConfigurationException {
-        List<String> servers = List.of(settings.text("servers", "localhost:2379").split("\\s*,\\s*"));
+        List<String> servers =
+                List.of(settings.text("servers", "localhost:2379").split("\\s*,\\s*"));
         boolean isEncrypted = !(settings.text("tls_ca_file", "") + settings.text("tls_client_crt_file", "")).isEmpty();
         Optional<SslContext> tls = isEncrypted ? Optional.of(tls(settings)) : Optional.empty();
         AuthenticateRequest login = AuthenticateRequest.newBuilder()
-                .setName(settings.text("username", "")).setPassword(settings.text("password", "")).build();
+                .setName(settings.text("username", ""))
+                .setPassword(settings.text("password", ""))
+                .build();
         Duration timeout = timeout(settings);
         List<ManagedChannel> members = new ArrayList<>();
         for (String server : servers) {
             if (!server.matches("[^/]+:\\d+")) {
-                throw new ConfigurationException(settings.key("servers") + " must be a comma-separated list of hosts and ports such as localhost:2379, got \"" + server + "\" from " + settings.configuration().origin(settings.key("servers")));
+                throw new ConfigurationException(settings.key("servers")
+                        + " must be a comma-separated list of hosts and ports such as localhost:2379, got \"" + server
+                        + "\" from " + settings.configuration().origin(settings.key("servers")));
             }
             // Brackets in IPv6 addresses must be escaped in a URI path.
-            NettyChannelBuilder builder = NettyChannelBuilder.forTarget("dns:///" + server.replace("[", "%5B").replace("]", "%5D"))
-                    .directExecutor().maxInboundMessageSize(Integer.MAX_VALUE);
+            NettyChannelBuilder builder = NettyChannelBuilder.forTarget(
+                            "dns:///" + server.replace("[", "%5B").replace("]", "%5D"))
+                    .directExecutor()
+                    .maxInboundMessageSize(Integer.MAX_VALUE);
             tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
             members.add(builder.build());
         }
@@ -96,17 +105,26 @@ final class EtcdConnections implements AutoCloseable {
 
     private static SslContext tls(StoreSettings settings) throws ConfigurationException {
         return new JdkSslContext(
-                settings.tls("tls_ca_file", "tls_client_crt_file", "tls_client_key_file"), true, null, IdentityCipherSuiteFilter.INSTANCE,
+                settings.tls("tls_ca_file", "tls_client_crt_file", "tls_client_key_file"),
+                true,
+                null,
+                IdentityCipherSuiteFilter.INSTANCE,
                 new ApplicationProtocolConfig(
-                        ApplicationProtocolConfig.Protocol.ALPN, ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, "h2"),
-                ClientAuth.NONE, null, false);
+                        ApplicationProtocolConfig.Protocol.ALPN,
+                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                        "h2"),
+                ClientAuth.NONE,
+                null,
+                false);
     }
 
     /** Returns the value of a key. */
     Optional<ByteString> find(ByteString key) throws IOException {
         RangeRequest one = RangeRequest.newBuilder().setKey(key).build();
-        return call(etcd -> etcd.range(one)).getKvsList().stream().map(KeyValue::getValue).findFirst();
+        return call(etcd -> etcd.range(one)).getKvsList().stream()
+                .map(KeyValue::getValue)
+                .findFirst();
     }
 
     /** Runs an idempotent call, with retries. */
@@ -136,11 +154,14 @@ final class EtcdConnections implements AutoCloseable {
                 }
                 return call.apply(withOptions(KVGrpc.newBlockingStub(channel), sent));
             } catch (StatusRuntimeException failed) {
-                boolean isTokenStale = !isNewToken && (isAuthDisabled || !sent.isEmpty()) && rejectsToken(failed.getStatus());
-                boolean isUnavailable = failed.getStatus().getCode() == Status.Code.UNAVAILABLE && ticker.since(begin).compareTo(RETRY_TIMEOUT) < 0;
+                boolean isTokenStale =
+                        !isNewToken && (isAuthDisabled || !sent.isEmpty()) && rejectsToken(failed.getStatus());
+                boolean isUnavailable = failed.getStatus().getCode() == Status.Code.UNAVAILABLE
+                        && ticker.since(begin).compareTo(RETRY_TIMEOUT) < 0;
                 // A member that lost power times out instead of refusing connections, so use another member for the
                 // next call.
-                if (failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) member = (current + 1) % members.size();
+                if (failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED)
+                    member = (current + 1) % members.size();
                 if (!isTokenStale && !isUnavailable) throw failure(failed);
                 token = "";
                 isAuthDisabled = false;
@@ -152,9 +173,12 @@ final class EtcdConnections implements AutoCloseable {
     /** Authenticates and returns the token, or an empty string if etcd has authentication disabled. */
     private String authenticate(ManagedChannel channel) {
         try {
-            return withOptions(AuthGrpc.newBlockingStub(channel), "").authenticate(login).getToken();
+            return withOptions(AuthGrpc.newBlockingStub(channel), "")
+                    .authenticate(login)
+                    .getToken();
         } catch (StatusRuntimeException rejected) {
-            if (!String.valueOf(rejected.getStatus().getDescription()).contains("authentication is not enabled")) throw rejected;
+            if (!String.valueOf(rejected.getStatus().getDescription()).contains("authentication is not enabled"))
+                throw rejected;
             isAuthDisabled = true;
             return "";
         }
@@ -167,7 +191,8 @@ final class EtcdConnections implements AutoCloseable {
     private static boolean rejectsToken(Status status) {
         String reason = String.valueOf(status.getDescription());
         return status.getCode() == Status.Code.UNAUTHENTICATED
-                || reason.contains("revision of auth store is old") || reason.contains("user name is empty");
+                || reason.contains("revision of auth store is old")
+                || reason.contains("user name is empty");
     }
 
     private <S extends AbstractStub<S>> S withOptions(S stub, String token) {
@@ -193,10 +218,13 @@ final class EtcdConnections implements AutoCloseable {
     private IOException failure(StatusRuntimeException failed) {
         String reason = String.valueOf(failed.getStatus().getDescription());
         if (reason.contains("space exceeded")) {
-            reason += ". Compact and defragment etcd, then run: etcdctl alarm disarm. Set" + " --auto-compaction-retention to limit its size";
+            reason += ". Compact and defragment etcd, then run: etcdctl alarm disarm. Set"
+                    + " --auto-compaction-retention to limit its size";
         }
         return new IOException(
-                "filer metadata store (" + description + ") failed: " + failed.getStatus().getCode() + ", " + reason, failed);
+                "filer metadata store (" + description + ") failed: "
+                        + failed.getStatus().getCode() + ", " + reason,
+                failed);
     }
 
     @Override

@@ -20,6 +20,7 @@ final class EtcdStore implements FilerStore {
     private static final int MAX_TXN_OPS = 120;
     /** etcd's default request limit is 1.5 MiB, including the overhead around names and values. */
     private static final int MAX_TXN_BYTES = 1 << 20;
+
     private static final int MAX_REQUEST_BYTES = 5 << 18;
 
     private final EtcdConnections connections;
@@ -55,10 +56,13 @@ final class EtcdStore implements FilerStore {
     public List<Row> list(String directory, String from, boolean inclusive, int limit) throws IOException {
         RangeRequest range = RangeRequest.newBuilder()
                 .setKey(inclusive ? keys.row(directory, from) : keys.after(directory, from))
-                .setRangeEnd(keys.end(directory)).setLimit(limit).build();
+                .setRangeEnd(keys.end(directory))
+                .setLimit(limit)
+                .build();
         List<Row> rows = new ArrayList<>();
         for (KeyValue found : connections.call(etcd -> etcd.range(range)).getKvsList()) {
-            rows.add(new Row(keys.name(directory, found.getKey()), found.getValue().toByteArray()));
+            rows.add(new Row(
+                    keys.name(directory, found.getKey()), found.getValue().toByteArray()));
         }
         return rows;
     }
@@ -101,17 +105,24 @@ final class EtcdStore implements FilerStore {
             case RowChange.Put put -> put(keys.row(put.directory(), put.name()), put.value());
             case RowChange.Delete delete -> delete(keys.row(delete.directory(), delete.name()), ByteString.EMPTY);
             case RowChange.Clear clear -> delete(keys.row(clear.directory(), ""), keys.end(clear.directory()));
-            case RowChange.PutValue put -> put.value().length == 0
-                    ? delete(keys.value(put.key()), ByteString.EMPTY) : put(keys.value(put.key()), put.value());
+            case RowChange.PutValue put ->
+                put.value().length == 0
+                        ? delete(keys.value(put.key()), ByteString.EMPTY)
+                        : put(keys.value(put.key()), put.value());
         };
     }
 
     private static RequestOp put(ByteString key, byte[] value) {
-        return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value))).build();
+        return RequestOp.newBuilder()
+                .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value)))
+                .build();
     }
 
     private static RequestOp delete(ByteString key, ByteString end) {
-        return RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key).setRangeEnd(end)).build();
+        return RequestOp.newBuilder()
+                .setRequestDeleteRange(
+                        DeleteRangeRequest.newBuilder().setKey(key).setRangeEnd(end))
+                .build();
     }
 
     /** Does nothing, because etcd persists a change on a quorum before acknowledging it. */

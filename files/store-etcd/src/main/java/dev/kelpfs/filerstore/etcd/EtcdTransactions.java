@@ -29,6 +29,7 @@ final class EtcdTransactions {
      * started.
      */
     private Optional<ByteString> last;
+
     private long number;
 
     private EtcdTransactions(EtcdConnections connections, ByteString key, Optional<ByteString> last) {
@@ -56,9 +57,12 @@ final class EtcdTransactions {
         if (number == 0) last = connections.find(key);
         ByteString next = owner.concat(ByteString.copyFromUtf8(Long.toString(++number)));
         while (true) {
-            TxnRequest request = TxnRequest.newBuilder().addCompare(isUnchanged())
-                    .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key).setValue(next)))
-                    .addAllSuccess(changes).build();
+            TxnRequest request = TxnRequest.newBuilder()
+                    .addCompare(isUnchanged())
+                    .addSuccess(RequestOp.newBuilder()
+                            .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(next)))
+                    .addAllSuccess(changes)
+                    .build();
             if (connections.call(etcd -> etcd.txn(request)).getSucceeded()) {
                 last = Optional.of(next);
                 return;
@@ -67,7 +71,8 @@ final class EtcdTransactions {
             // Do not remember this value, or the next transaction would match it and overwrite the other filer's
             // changes.
             if (found.isEmpty() || !found.get().startsWith(owner)) {
-                throw new IOException("fenced: another filer is now writing to the metadata store " + connections + "; stop one of the two");
+                throw new IOException("fenced: another filer is now writing to the metadata store " + connections
+                        + "; stop one of the two");
             }
             last = found;
             // This transaction was applied and its first response was lost. Otherwise an earlier one was applied that
@@ -77,8 +82,12 @@ final class EtcdTransactions {
     }
 
     private Compare isUnchanged() {
-        Compare.Builder compare = Compare.newBuilder().setResult(Compare.CompareResult.EQUAL).setKey(key);
-        return last.isEmpty() ? compare.setTarget(Compare.CompareTarget.VERSION).setVersion(0).build()
-                : compare.setTarget(Compare.CompareTarget.VALUE).setValue(last.get()).build();
+        Compare.Builder compare =
+                Compare.newBuilder().setResult(Compare.CompareResult.EQUAL).setKey(key);
+        return last.isEmpty()
+                ? compare.setTarget(Compare.CompareTarget.VERSION).setVersion(0).build()
+                : compare.setTarget(Compare.CompareTarget.VALUE)
+                        .setValue(last.get())
+                        .build();
     }
 }

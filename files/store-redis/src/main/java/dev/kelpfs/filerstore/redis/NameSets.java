@@ -37,7 +37,8 @@ enum NameSets {
         @Override
         List<byte[]> next(UnifiedJedis redis, byte[] set, byte[] from, boolean inclusive, int limit) {
             int minComparison = inclusive ? 0 : 1;
-            Stream<byte[]> names = redis.smembers(set).stream().filter(name -> Arrays.compareUnsigned(name, from) >= minComparison);
+            Stream<byte[]> names =
+                    redis.smembers(set).stream().filter(name -> Arrays.compareUnsigned(name, from) >= minComparison);
             return names.sorted(Arrays::compareUnsigned).limit(limit).toList();
         }
     };

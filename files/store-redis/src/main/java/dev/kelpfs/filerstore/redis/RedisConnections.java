@@ -39,9 +39,11 @@ final class RedisConnections implements AutoCloseable {
     private static final int MAX_DATABASE = 1 << 20;
     /** How long to retry idempotent calls. After a server restart, every pooled connection fails once. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(2);
+
     private static final int IMMEDIATE_ATTEMPTS = 3;
     /** The key may have moved to another server in the meantime. */
     private static final int MAX_CLUSTER_ATTEMPTS = 5;
+
     private static final long RETRY_BACKOFF_MILLIS = 50;
 
     private final String description;
@@ -53,12 +55,14 @@ final class RedisConnections implements AutoCloseable {
         this.description = description;
         this.provider = provider;
         this.commands = provider instanceof ClusterConnectionProvider cluster
-                ? new JedisCluster(cluster, MAX_CLUSTER_ATTEMPTS, RETRY_TIMEOUT) : new UnifiedJedis(provider);
+                ? new JedisCluster(cluster, MAX_CLUSTER_ATTEMPTS, RETRY_TIMEOUT)
+                : new UnifiedJedis(provider);
         this.isCluster = isCluster;
     }
 
     static RedisConnections open(StoreSettings settings) throws ConfigurationException, IOException {
-        DefaultJedisClientConfig client = client(settings, settings.text("username", ""), settings.text("password", "")).build();
+        DefaultJedisClientConfig client = client(settings, settings.text("username", ""), settings.text("password", ""))
+                .build();
         ConnectionPoolConfig pool = new ConnectionPoolConfig();
         int connections = settings.integer("pool_size", DEFAULT_POOL, 0, MAX_CONNECTIONS);
         // One extra connection is reserved for the filer's writes.
@@ -66,23 +70,35 @@ final class RedisConnections implements AutoCloseable {
         pool.setMaxIdle(pool.getMaxTotal());
         pool.setMaxWait(Duration.ofMillis(DEFAULT_READ_MILLIS));
         pool.setJmxEnabled(false);
-        boolean isStandalone = settings.type().equals("redis") || settings.type().equals("redis2");
+        boolean isStandalone =
+                settings.type().equals("redis") || settings.type().equals("redis2");
         Set<HostAndPort> servers = addresses(settings, isStandalone ? "address" : "addresses");
-        String description = "Redis at " + String.join(", ", servers.stream().map(HostAndPort::toString).toList());
+        String description = "Redis at "
+                + String.join(", ", servers.stream().map(HostAndPort::toString).toList());
         try {
             return switch (settings.type()) {
-                case "redis_cluster2" -> new RedisConnections(description, new ClusterConnectionProvider(servers, client, pool), true);
+                case "redis_cluster2" ->
+                    new RedisConnections(description, new ClusterConnectionProvider(servers, client, pool), true);
                 case "redis2_sentinel" -> {
                     String master = settings.text("masterName", "");
                     if (master.isEmpty()) throw new ConfigurationException(settings.key("masterName") + " is required");
-                    DefaultJedisClientConfig sentinels =
-                            client(settings, settings.text("sentinel_username", ""), settings.text("sentinel_password", ""))
-                                    .database(0).build();
+                    DefaultJedisClientConfig sentinels = client(
+                                    settings,
+                                    settings.text("sentinel_username", ""),
+                                    settings.text("sentinel_password", ""))
+                            .database(0)
+                            .build();
                     yield new RedisConnections(
-                            "Redis master \"" + master + "\" via sentinels at " + description.substring("Redis at ".length()),
-                            new SentineledConnectionProvider(master, client, pool, servers, sentinels), false);
+                            "Redis master \"" + master + "\" via sentinels at "
+                                    + description.substring("Redis at ".length()),
+                            new SentineledConnectionProvider(master, client, pool, servers, sentinels),
+                            false);
                 }
-                default -> new RedisConnections(description, new PooledConnectionProvider(servers.iterator().next(), client, pool), false);
+                default ->
+                    new RedisConnections(
+                            description,
+                            new PooledConnectionProvider(servers.iterator().next(), client, pool),
+                            false);
             };
         } catch (JedisException failed) {
             throw new IOException("cannot connect to " + description + ": " + reason(failed), failed);
@@ -101,7 +117,9 @@ final class RedisConnections implements AutoCloseable {
         if (!user.isEmpty()) client.user(user);
         if (!password.isEmpty()) client.password(password);
         if (settings.flag("enable_tls", false)) {
-            client.ssl(true).sslSocketFactory(settings.tls("ca_cert_path", "client_cert_path", "client_key_path").getSocketFactory());
+            client.ssl(true)
+                    .sslSocketFactory(settings.tls("ca_cert_path", "client_cert_path", "client_key_path")
+                            .getSocketFactory());
             // Jedis does not verify the hostname by default.
             SSLParameters parameters = new SSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -114,9 +132,11 @@ final class RedisConnections implements AutoCloseable {
         List<String> texts = settings.texts(key);
         Set<HostAndPort> addresses = new LinkedHashSet<>();
         try {
-            for (String text : texts.isEmpty() ? List.of("localhost:6379") : texts) addresses.add(HostAndPort.from(text));
+            for (String text : texts.isEmpty() ? List.of("localhost:6379") : texts)
+                addresses.add(HostAndPort.from(text));
         } catch (IllegalArgumentException invalid) {
-            throw new ConfigurationException(settings.key(key) + " must be an address such as localhost:6379, got " + texts, invalid);
+            throw new ConfigurationException(
+                    settings.key(key) + " must be an address such as localhost:6379, got " + texts, invalid);
         }
         return addresses;
     }
@@ -138,7 +158,7 @@ final class RedisConnections implements AutoCloseable {
     <T> T withRetries(Supplier<T> call) throws IOException {
         Ticker ticker = Ticker.system();
         long start = ticker.nanos();
-        for (int attempt = 1;; attempt++) {
+        for (int attempt = 1; ; attempt++) {
             try {
                 return call.get();
             } catch (JedisConnectionException | JedisRedirectionException | JedisClusterOperationException broken) {
@@ -161,7 +181,8 @@ final class RedisConnections implements AutoCloseable {
     }
 
     private void resetConnections() {
-        if (provider instanceof PooledConnectionProvider pooled) pooled.getPool().clear();
+        if (provider instanceof PooledConnectionProvider pooled)
+            pooled.getPool().clear();
         if (provider instanceof ClusterConnectionProvider cluster) {
             cluster.getNodes().values().forEach(pool -> pool.clear());
             cluster.renewSlotCache();
@@ -185,11 +206,15 @@ final class RedisConnections implements AutoCloseable {
             return;
         }
         if (!memory.contains("maxmemory_policy:allkeys") || memory.contains("maxmemory:0\r")) return;
-        throw new IOException(description + " evicts arbitrary keys when full, which would lose files. To disable eviction, run CONFIG SET" + " maxmemory-policy noeviction in redis-cli");
+        throw new IOException(description
+                + " evicts arbitrary keys when full, which would lose files. To disable eviction, run CONFIG SET"
+                + " maxmemory-policy noeviction in redis-cli");
     }
 
     IOException failure(JedisException failed) {
-        String advice = isFull(failed) ? " Redis is full: raise its maxmemory or delete files (their events still use space for a day)" : "";
+        String advice = isFull(failed)
+                ? " Redis is full: raise its maxmemory or delete files (their events still use space for a day)"
+                : "";
         return new IOException("filer metadata store (" + description + ") failed: " + reason(failed) + advice, failed);
     }
 

@@ -26,6 +26,7 @@ final class RedisStore implements FilerStore {
     private static final int MAX_KEYS_PER_TRANSACTION = 20_000;
     /** Redis handles one request at a time, so two in flight keep it busy. */
     private static final int MAX_CONCURRENT_READS = 2;
+
     private static final int MAX_KEYS_PER_READ = 64;
     /** Removes a name whose value has expired, unless it has since been rewritten. */
     private static final byte[] REMOVE_NAME_SCRIPT = """
@@ -36,7 +37,8 @@ final class RedisStore implements FilerStore {
     private final NameSets names;
     private final UnlistedDirectories unlisted;
     private final Optional<RedisTransactions> transactions;
-    private final GroupedReads<byte[]> reads = new GroupedReads<>(MAX_CONCURRENT_READS, MAX_KEYS_PER_READ, this::getAll);
+    private final GroupedReads<byte[]> reads =
+            new GroupedReads<>(MAX_CONCURRENT_READS, MAX_KEYS_PER_READ, this::getAll);
 
     RedisStore(RedisConnections connections, RedisKeys keys, NameSets names, UnlistedDirectories unlisted) {
         this.connections = connections;
@@ -44,7 +46,8 @@ final class RedisStore implements FilerStore {
         this.names = names;
         this.unlisted = unlisted;
         // In Redis Cluster, the keys of one change are on several servers, and a transaction cannot span them.
-        this.transactions = connections.isCluster() ? Optional.empty() : Optional.of(new RedisTransactions(connections, keys));
+        this.transactions =
+                connections.isCluster() ? Optional.empty() : Optional.of(new RedisTransactions(connections, keys));
     }
 
     @Override
@@ -56,7 +59,8 @@ final class RedisStore implements FilerStore {
     public List<Optional<byte[]>> findAll(List<RowName> rows) throws IOException {
         // A single command cannot query several servers.
         if (connections.isCluster()) return FilerStore.super.findAll(rows);
-        return reads.readAll(rows.stream().map(row -> keys.row(row.directory(), row.name())).toList());
+        return reads.readAll(
+                rows.stream().map(row -> keys.row(row.directory(), row.name())).toList());
     }
 
     @Override
@@ -70,9 +74,12 @@ final class RedisStore implements FilerStore {
     }
 
     private List<Optional<byte[]>> getAll(List<byte[]> keys) throws IOException {
-        if (keys.size() == 1) return connections.withRetries(() -> List.of(Optional.ofNullable(connections.commands().get(keys.getFirst()))));
-        return connections.withRetries(() -> connections.commands().mget(keys.toArray(byte[][]::new)))
-                .stream().map(Optional::ofNullable).toList();
+        if (keys.size() == 1)
+            return connections.withRetries(
+                    () -> List.of(Optional.ofNullable(connections.commands().get(keys.getFirst()))));
+        return connections.withRetries(() -> connections.commands().mget(keys.toArray(byte[][]::new))).stream()
+                .map(Optional::ofNullable)
+                .toList();
     }
 
     @Override
@@ -91,7 +98,8 @@ final class RedisStore implements FilerStore {
             int wanted = limit - rows.size();
             byte[] start = next;
             boolean includesStart = included;
-            List<byte[]> found = connections.withRetries(() -> names.next(connections.commands(), set, start, includesStart, wanted));
+            List<byte[]> found = connections.withRetries(
+                    () -> names.next(connections.commands(), set, start, includesStart, wanted));
             addRows(directory, found, rows);
             if (found.size() < wanted) break;
             next = found.getLast();
@@ -103,9 +111,13 @@ final class RedisStore implements FilerStore {
     private void addRows(String directory, List<byte[]> found, List<Row> rows) throws IOException {
         if (found.isEmpty()) return;
         List<String> texts = found.stream().map(name -> new String(name, UTF_8)).toList();
-        List<byte[]> values = connections.isCluster() ? valuesInCluster(directory, texts)
-                : connections.withRetries(() -> connections.commands().mget(texts.stream().map(name -> keys.row(directory, name))
-                        .toArray(byte[][]::new)));
+        List<byte[]> values = connections.isCluster()
+                ? valuesInCluster(directory, texts)
+                : connections.withRetries(() -> connections
+                        .commands()
+                        .mget(texts.stream()
+                                .map(name -> keys.row(directory, name))
+                                .toArray(byte[][]::new)));
         for (int i = 0; i < values.size(); i++) {
             byte[] value = values.get(i);
             if (value != null) rows.add(new Row(texts.get(i), value));
@@ -131,7 +143,9 @@ final class RedisStore implements FilerStore {
                 return pipelined(commands);
             } catch (RuntimeException failed) {
                 // The pipeline does not follow migrating keys, and can fail with any exception if a connection is lost.
-                return commands.stream().map(command -> connections.commands().executeCommand(command)).toList();
+                return commands.stream()
+                        .map(command -> connections.commands().executeCommand(command))
+                        .toList();
             }
         });
     }
@@ -153,7 +167,8 @@ final class RedisStore implements FilerStore {
         if (connections.isCluster()) return;
         List<byte[]> places = List.of(keys.row(directory, name), keys.names(directory));
         List<byte[]> arguments = List.of(names.remove().getRaw(), member);
-        connections.withRetries(() -> Optional.ofNullable(connections.commands().eval(REMOVE_NAME_SCRIPT, places, arguments)));
+        connections.withRetries(
+                () -> Optional.ofNullable(connections.commands().eval(REMOVE_NAME_SCRIPT, places, arguments)));
     }
 
     @Override
@@ -173,9 +188,15 @@ final class RedisStore implements FilerStore {
         if (transactions.isPresent()) {
             // Otherwise a full server could never be emptied, because the filer writes internal records with every
             // delete.
-            boolean allowOom = changes.stream().noneMatch(change -> change instanceof RowChange.Put put && put.directory().startsWith("/"));
+            boolean allowOom = changes.stream()
+                    .noneMatch(change -> change instanceof RowChange.Put put
+                            && put.directory().startsWith("/"));
             for (int from = 0; from < commands.size(); from += MAX_KEYS_PER_TRANSACTION * 2) {
-                transactions.get().run(commands.subList(from, Math.min(commands.size(), from + MAX_KEYS_PER_TRANSACTION * 2)), allowOom);
+                transactions
+                        .get()
+                        .run(
+                                commands.subList(from, Math.min(commands.size(), from + MAX_KEYS_PER_TRANSACTION * 2)),
+                                allowOom);
             }
             return;
         }
@@ -189,30 +210,39 @@ final class RedisStore implements FilerStore {
     private void add(RowChange change, List<CommandArguments> commands) throws IOException {
         switch (change) {
             case RowChange.Put put -> {
-                CommandArguments set = new ClusterCommandArguments(Command.SET).key(keys.row(put.directory(), put.name())).add(put.value());
+                CommandArguments set = new ClusterCommandArguments(Command.SET)
+                        .key(keys.row(put.directory(), put.name()))
+                        .add(put.value());
                 commands.add(put.secondsToLive() == 0 ? set : set.add("EX").add(put.secondsToLive()));
                 if (!unlisted.contains(put.directory())) {
-                    commands.add(names.add(keys.names(put.directory()), put.name().getBytes(UTF_8)));
+                    commands.add(
+                            names.add(keys.names(put.directory()), put.name().getBytes(UTF_8)));
                 }
             }
             case RowChange.Delete delete -> {
                 commands.add(new ClusterCommandArguments(Command.DEL).key(keys.row(delete.directory(), delete.name())));
                 commands.add(new ClusterCommandArguments(names.remove())
-                        .key(keys.names(delete.directory())).add(delete.name().getBytes(UTF_8)));
+                        .key(keys.names(delete.directory()))
+                        .add(delete.name().getBytes(UTF_8)));
             }
             case RowChange.Clear clear -> {
                 byte[] set = keys.names(clear.directory());
-                List<byte[]> members =
-                        connections.withRetries(() -> names.next(connections.commands(), set, new byte[0], false, Integer.MAX_VALUE));
+                List<byte[]> members = connections.withRetries(
+                        () -> names.next(connections.commands(), set, new byte[0], false, Integer.MAX_VALUE));
                 for (byte[] name : members) {
-                    commands.add(new ClusterCommandArguments(Command.DEL).key(keys.row(clear.directory(), new String(name, UTF_8))));
+                    commands.add(new ClusterCommandArguments(Command.DEL)
+                            .key(keys.row(clear.directory(), new String(name, UTF_8))));
                 }
                 commands.add(new ClusterCommandArguments(Command.UNLINK).key(set));
             }
             case RowChange.PutValue put -> {
                 byte[] key = keys.of(put.key());
-                commands.add(put.value().length == 0 ? new ClusterCommandArguments(Command.DEL).key(key)
-                        : new ClusterCommandArguments(Command.SET).key(key).add(put.value()));
+                commands.add(
+                        put.value().length == 0
+                                ? new ClusterCommandArguments(Command.DEL).key(key)
+                                : new ClusterCommandArguments(Command.SET)
+                                        .key(key)
+                                        .add(put.value()));
             }
         }
     }

@@ -43,6 +43,7 @@ final class RedisTransactions {
               at = at + words + 1
             end
             return 1""".getBytes(US_ASCII);
+
     private static final byte[] ANY_OWNER = {};
     /** How long a connection that just responded is assumed healthy. No server restarts faster than this. */
     private static final Duration ASSUME_HEALTHY_FOR = Duration.ofMillis(10);
@@ -56,9 +57,11 @@ final class RedisTransactions {
      * change.
      */
     private Optional<byte[]> previous = Optional.empty();
+
     private boolean hasBegun;
     /** A connection that has been watching the key since the last transaction, or null if that failed. */
     private @Nullable Connection ready;
+
     private long readyNanos;
 
     RedisTransactions(RedisConnections connections, RedisKeys keys) {
@@ -73,7 +76,8 @@ final class RedisTransactions {
     }
 
     private void begin() throws IOException {
-        previous = connections.withRetries(() -> Optional.ofNullable(connections.commands().get(ownerKey)));
+        previous = connections.withRetries(
+                () -> Optional.ofNullable(connections.commands().get(ownerKey)));
         connections.withRetries(() -> {
             try (Connection connection = connections.connection()) {
                 takeOver(connection);
@@ -102,7 +106,11 @@ final class RedisTransactions {
     }
 
     private CommandArguments allowOomScript(byte[] expectedOwner, List<CommandArguments> commands) {
-        CommandArguments script = new CommandArguments(Command.EVAL).add(ALLOW_OOM_SCRIPT).add(1).key(ownerKey).add(expectedOwner);
+        CommandArguments script = new CommandArguments(Command.EVAL)
+                .add(ALLOW_OOM_SCRIPT)
+                .add(1)
+                .key(ownerKey)
+                .add(expectedOwner);
         for (CommandArguments command : commands) {
             script.add(command.size());
             for (Rawable word : command) script.add(word.getRaw());
@@ -219,7 +227,8 @@ final class RedisTransactions {
         Object now = connection.getMany(2).getLast();
         if (now instanceof JedisDataException rejected) throw rejected;
         if (isOwner(now)) return true;
-        boolean isRestored = now == null || (previous.isPresent() && now instanceof byte[] found && Arrays.equals(found, previous.get()));
+        boolean isRestored = now == null
+                || (previous.isPresent() && now instanceof byte[] found && Arrays.equals(found, previous.get()));
         if (!isRestored) return false;
         takeOver(connection);
         execute(connection, new CommandArguments(Command.UNWATCH));

@@ -23,7 +23,8 @@ record DataSourceName(String user, String password, String host, int port, Strin
     static DataSourceName parse(String text) throws ConfigurationException {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
-            throw new ConfigurationException("dsn must look like user:password@tcp(host:3306)/database; only tcp is supported");
+            throw new ConfigurationException(
+                    "dsn must look like user:password@tcp(host:3306)/database; only tcp is supported");
         }
         String account = Optional.ofNullable(form.group(1)).orElse("");
         int colon = account.indexOf(':');
@@ -32,8 +33,11 @@ record DataSourceName(String user, String password, String host, int port, Strin
         boolean hasPort = port.find();
         Matcher tls = TLS.matcher(Optional.ofNullable(form.group(4)).orElse(""));
         return new DataSourceName(
-                colon < 0 ? account : account.substring(0, colon), colon < 0 ? "" : account.substring(colon + 1),
-                hasPort ? address.substring(0, port.start()) : address, hasPort ? Integer.parseInt(port.group(1)) : DEFAULT_PORT,
-                form.group(3), tls.find() ? tls.group(1) : "");
+                colon < 0 ? account : account.substring(0, colon),
+                colon < 0 ? "" : account.substring(colon + 1),
+                hasPort ? address.substring(0, port.start()) : address,
+                hasPort ? Integer.parseInt(port.group(1)) : DEFAULT_PORT,
+                form.group(3),
+                tls.find() ? tls.group(1) : "");
     }
 }

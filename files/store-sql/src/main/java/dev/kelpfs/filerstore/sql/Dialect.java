@@ -5,16 +5,24 @@ package dev.kelpfs.filerstore.sql;
  * entries.
  */
 enum Dialect {
-    POSTGRES("org.postgresql.Driver", '"',
-            "dirhash BIGINT, name VARCHAR(65535) COLLATE \"C\", directory VARCHAR(65535), meta bytea, PRIMARY KEY (dirhash, name)", "",
+    POSTGRES(
+            "org.postgresql.Driver",
+            '"',
+            "dirhash BIGINT, name VARCHAR(65535) COLLATE \"C\", directory VARCHAR(65535), meta bytea, PRIMARY KEY (dirhash, name)",
+            "",
             "ON CONFLICT (dirhash, name) DO UPDATE SET directory = EXCLUDED.directory, meta = EXCLUDED.meta"),
     /** Names are compared without padding; otherwise {@code a} with and without a trailing space would be equal. */
-    MYSQL("org.mariadb.jdbc.Driver", '`',
+    MYSQL(
+            "org.mariadb.jdbc.Driver",
+            '`',
             "dirhash BIGINT NOT NULL, name VARCHAR(766) NOT NULL, directory TEXT NOT NULL, meta LONGBLOB, PRIMARY KEY (dirhash, name)",
             " DEFAULT CHARSET = utf8mb4 COLLATE = ",
             "ON DUPLICATE KEY UPDATE directory = VALUES(directory), meta = VALUES(meta)"),
-    SQLITE("org.sqlite.JDBC", '"',
-            "dirhash BIGINT, name VARCHAR(1000), directory TEXT, meta BLOB, PRIMARY KEY (dirhash, name)", " WITHOUT ROWID",
+    SQLITE(
+            "org.sqlite.JDBC",
+            '"',
+            "dirhash BIGINT, name VARCHAR(1000), directory TEXT, meta BLOB, PRIMARY KEY (dirhash, name)",
+            " WITHOUT ROWID",
             "ON CONFLICT (dirhash, name) DO UPDATE SET directory = excluded.directory, meta = excluded.meta");
 
     private final String driver;
@@ -50,7 +58,8 @@ enum Dialect {
      * @param collation the collation for names, for databases that need one
      */
     String create(String table, String collation) {
-        return "CREATE TABLE IF NOT EXISTS " + quoted(table) + " (" + columns + ")" + tableOptions + (this == MYSQL ? collation : "");
+        return "CREATE TABLE IF NOT EXISTS " + quoted(table) + " (" + columns + ")" + tableOptions
+                + (this == MYSQL ? collation : "");
     }
 
     /**

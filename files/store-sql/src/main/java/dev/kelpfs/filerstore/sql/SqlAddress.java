@@ -31,9 +31,15 @@ record SqlAddress(String url, String user, String password, Map<String, String> 
         }
         boolean isPostgres = dialect == Dialect.POSTGRES;
         String dsn = isPostgres ? "" : settings.text("dsn", "");
-        DataSourceName name = !dsn.isEmpty() ? DataSourceName.parse(dsn) : new DataSourceName(
-                settings.text("username", ""), settings.text("password", ""), settings.text("hostname", "localhost"),
-                settings.integer("port", isPostgres ? 5432 : 3306, 1, MAX_PORT), settings.text("database", ""), "");
+        DataSourceName name = !dsn.isEmpty()
+                ? DataSourceName.parse(dsn)
+                : new DataSourceName(
+                        settings.text("username", ""),
+                        settings.text("password", ""),
+                        settings.text("hostname", "localhost"),
+                        settings.integer("port", isPostgres ? 5432 : 3306, 1, MAX_PORT),
+                        settings.text("database", ""),
+                        "");
         String host = name.host() + ":" + name.port();
         String database = name.database();
         Map<String, String> options = new LinkedHashMap<>();
@@ -49,8 +55,10 @@ record SqlAddress(String url, String user, String password, Map<String, String> 
             options.put("socketTimeout", "30");
         } else {
             settings.rejectUnsupported("client_crt", "client certificates cannot be used with this database");
-            boolean isEncrypted = settings.flag("enable_tls", false) || (!name.tls().isEmpty() && !name.tls().equals("false"));
-            boolean trustsAll = settings.flag("tls_insecure_skip_verify", false) || name.tls().equals("skip-verify");
+            boolean isEncrypted = settings.flag("enable_tls", false)
+                    || (!name.tls().isEmpty() && !name.tls().equals("false"));
+            boolean trustsAll = settings.flag("tls_insecure_skip_verify", false)
+                    || name.tls().equals("skip-verify");
             options.put("sslMode", !isEncrypted ? "" : trustsAll ? "trust" : "verify-full");
             options.put("serverSslCert", isEncrypted ? settings.text("ca_crt", "") : "");
             options.put("connectTimeout", "5000");
@@ -58,8 +66,12 @@ record SqlAddress(String url, String user, String password, Map<String, String> 
         }
         options.values().removeIf(String::isEmpty);
         return new SqlAddress(
-                isPostgres ? "jdbc:postgresql://" + host + "/" + URLEncoder.encode(database, UTF_8)
+                isPostgres
+                        ? "jdbc:postgresql://" + host + "/" + URLEncoder.encode(database, UTF_8)
                         : "jdbc:mariadb://" + host + "/" + database,
-                name.user(), name.password(), options, (isPostgres ? "PostgreSQL" : "MySQL") + " at " + host + ", database " + database);
+                name.user(),
+                name.password(),
+                options,
+                (isPostgres ? "PostgreSQL" : "MySQL") + " at " + host + ", database " + database);
     }
 }

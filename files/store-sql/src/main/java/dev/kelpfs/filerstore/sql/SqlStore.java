@@ -85,12 +85,18 @@ final class SqlStore implements FilerStore {
 
     @Override
     public List<Optional<byte[]>> findAll(List<RowName> rows) throws IOException {
-        List<String> from = rows.stream().map(row -> tables.place(row.directory()).table()).distinct().toList();
+        List<String> from = rows.stream()
+                .map(row -> tables.place(row.directory()).table())
+                .distinct()
+                .toList();
         if (dialect != Dialect.POSTGRES || from.size() != 1) return FilerStore.super.findAll(rows);
-        return reads(from.getFirst()).readAll(rows.stream().map(row -> {
-            String directory = tables.place(row.directory()).directory();
-            return new RowAddress(hash(directory), directory, row.name());
-        }).toList());
+        return reads(from.getFirst())
+                .readAll(rows.stream()
+                        .map(row -> {
+                            String directory = tables.place(row.directory()).directory();
+                            return new RowAddress(hash(directory), directory, row.name());
+                        })
+                        .toList());
     }
 
     @Override
@@ -104,17 +110,31 @@ final class SqlStore implements FilerStore {
     }
 
     private GroupedReads<RowAddress> reads(String table) {
-        return reads.computeIfAbsent(table, first -> new GroupedReads<>(MAX_CONCURRENT_READS, MAX_ROWS_PER_READ,
-                rows -> rows.size() == 1 ? List.of(find(table, rows.getFirst())) : findAll(table, rows)));
+        return reads.computeIfAbsent(
+                table,
+                first -> new GroupedReads<>(
+                        MAX_CONCURRENT_READS,
+                        MAX_ROWS_PER_READ,
+                        rows -> rows.size() == 1 ? List.of(find(table, rows.getFirst())) : findAll(table, rows)));
     }
 
     private List<Optional<byte[]>> findAll(String table, List<RowAddress> rows) throws IOException {
         return withConnection(connection -> {
-            if (tables.find(connection, table).isEmpty()) return rows.stream().map(row -> Optional.<byte[]>empty()).toList();
+            if (tables.find(connection, table).isEmpty())
+                return rows.stream().map(row -> Optional.<byte[]>empty()).toList();
             try (PreparedStatement statement = connection.prepareStatement(dialect.findAll(table))) {
-                statement.setArray(1, connection.createArrayOf("bigint", rows.stream().map(RowAddress::hash).toArray()));
-                statement.setArray(2, connection.createArrayOf("text", rows.stream().map(RowAddress::name).toArray()));
-                statement.setArray(3, connection.createArrayOf("text", rows.stream().map(RowAddress::directory).toArray()));
+                statement.setArray(
+                        1,
+                        connection.createArrayOf(
+                                "bigint", rows.stream().map(RowAddress::hash).toArray()));
+                statement.setArray(
+                        2,
+                        connection.createArrayOf(
+                                "text", rows.stream().map(RowAddress::name).toArray()));
+                statement.setArray(
+                        3,
+                        connection.createArrayOf(
+                                "text", rows.stream().map(RowAddress::directory).toArray()));
                 List<Optional<byte[]>> found = new ArrayList<>();
                 try (ResultSet values = statement.executeQuery()) {
                     while (values.next()) found.add(Optional.ofNullable(values.getBytes(1)));
@@ -127,11 +147,14 @@ final class SqlStore implements FilerStore {
     private Optional<byte[]> find(String table, RowAddress row) throws IOException {
         return withConnection(connection -> {
             if (tables.find(connection, table).isEmpty()) return Optional.empty();
-            String query = "SELECT name, meta FROM " + dialect.quoted(table) + " WHERE dirhash = ? AND name = ? AND directory = ?";
+            String query = "SELECT name, meta FROM " + dialect.quoted(table)
+                    + " WHERE dirhash = ? AND name = ? AND directory = ?";
             try (PreparedStatement statement = connection.prepareStatement(query)) {
                 bind(statement, row.hash(), row.name(), row.directory());
                 try (ResultSet rows = statement.executeQuery()) {
-                    return rows.next() && row.name().equals(rows.getString(1)) ? Optional.of(rows.getBytes(2)) : Optional.empty();
+                    return rows.next() && row.name().equals(rows.getString(1))
+                            ? Optional.of(rows.getBytes(2))
+                            : Optional.empty();
                 }
             }
         });
@@ -169,13 +192,15 @@ final class SqlStore implements FilerStore {
             Set<String> deletedBuckets = new LinkedHashSet<>();
             for (RowChange change : changes) {
                 add(change, connection, statements);
-                if (change instanceof RowChange.Delete(String directory, String name) && tables.isBucket(directory, name)) {
+                if (change instanceof RowChange.Delete(String directory, String name)
+                        && tables.isBucket(directory, name)) {
                     deletedBuckets.add(name);
                 }
             }
             connection.setAutoCommit(false);
             try {
-                for (Map.Entry<String, List<Object[]>> each : statements.entrySet()) run(connection, each.getKey(), each.getValue());
+                for (Map.Entry<String, List<Object[]>> each : statements.entrySet())
+                    run(connection, each.getKey(), each.getValue());
                 connection.commit();
             } catch (SQLException failed) {
                 connection.rollback();
@@ -201,12 +226,14 @@ final class SqlStore implements FilerStore {
         }
     }
 
-    private void add(RowChange change, Connection connection, Map<String, List<Object[]>> statements) throws SQLException {
+    private void add(RowChange change, Connection connection, Map<String, List<Object[]>> statements)
+            throws SQLException {
         switch (change) {
             case RowChange.Put put -> {
                 Tables.Place at = tables.place(put.directory());
                 requireName(tables.findOrCreate(connection, at.table()), put.name());
-                statements.computeIfAbsent(dialect.put(at.table()), missing -> new ArrayList<>())
+                statements
+                        .computeIfAbsent(dialect.put(at.table()), missing -> new ArrayList<>())
                         .add(new Object[] {hash(at.directory()), put.name(), at.directory(), put.value()});
             }
             case RowChange.Delete delete -> {
@@ -219,15 +246,19 @@ final class SqlStore implements FilerStore {
             case RowChange.Clear clear -> {
                 Tables.Place at = tables.place(clear.directory());
                 if (tables.find(connection, at.table()).isEmpty()) return;
-                statements.computeIfAbsent("DELETE FROM " + dialect.quoted(at.table()) + " WHERE dirhash = ? AND directory = ?",
-                        missing -> new ArrayList<>()).add(new Object[] {hash(at.directory()), at.directory()});
+                statements
+                        .computeIfAbsent(
+                                "DELETE FROM " + dialect.quoted(at.table()) + " WHERE dirhash = ? AND directory = ?",
+                                missing -> new ArrayList<>())
+                        .add(new Object[] {hash(at.directory()), at.directory()});
             }
             case RowChange.PutValue put -> {
                 Object[] place = {hashOf(put.key()), nameOf(put.key()), directoryOf(put.key())};
                 if (put.value().length == 0) {
                     delete(Tables.MAIN, statements).add(place);
                 } else {
-                    statements.computeIfAbsent(dialect.put(Tables.MAIN), missing -> new ArrayList<>())
+                    statements
+                            .computeIfAbsent(dialect.put(Tables.MAIN), missing -> new ArrayList<>())
                             .add(new Object[] {place[0], place[1], place[2], put.value()});
                 }
             }
@@ -236,13 +267,17 @@ final class SqlStore implements FilerStore {
 
     private List<Object[]> delete(String table, Map<String, List<Object[]>> statements) {
         return statements.computeIfAbsent(
-                "DELETE FROM " + dialect.quoted(table) + " WHERE dirhash = ? AND name = ? AND directory = ?", missing -> new ArrayList<>());
+                "DELETE FROM " + dialect.quoted(table) + " WHERE dirhash = ? AND name = ? AND directory = ?",
+                missing -> new ArrayList<>());
     }
 
     /** Checks that the table can store a name. SeaweedFS's MySQL tables pad names with spaces before comparing them. */
     private static void requireName(Tables.Table table, String name) throws SQLException {
         if (table.canHold(name)) return;
-        throw new SQLException("table " + table.name() + " cannot distinguish names that end with a space or contain control characters, such as \"" + name + "\". Run: ALTER TABLE `" + table.name() + "` MODIFY name VARCHAR(766) COLLATE utf8mb4_nopad_bin NOT NULL; (MySQL: utf8mb4_0900_bin)");
+        throw new SQLException("table " + table.name()
+                + " cannot distinguish names that end with a space or contain control characters, such as \"" + name
+                + "\". Run: ALTER TABLE `" + table.name()
+                + "` MODIFY name VARCHAR(766) COLLATE utf8mb4_nopad_bin NOT NULL; (MySQL: utf8mb4_0900_bin)");
     }
 
     private static void bind(PreparedStatement statement, Object... values) throws SQLException {
@@ -268,7 +303,8 @@ final class SqlStore implements FilerStore {
     }
 
     private static String nameOf(byte[] key) {
-        return key.length <= KEY_BYTES_IN_DIRECTORY ? ""
+        return key.length <= KEY_BYTES_IN_DIRECTORY
+                ? ""
                 : Base64.getEncoder().encodeToString(Arrays.copyOfRange(key, KEY_BYTES_IN_DIRECTORY, key.length));
     }
 

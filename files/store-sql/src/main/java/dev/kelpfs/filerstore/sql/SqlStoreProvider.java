@@ -27,7 +27,8 @@ public final class SqlStoreProvider implements FilerStoreProvider {
 
     @Override
     public FilerStore open(StoreSettings settings) throws ConfigurationException, IOException {
-        Dialect dialect = settings.type().startsWith("postgres") ? Dialect.POSTGRES
+        Dialect dialect = settings.type().startsWith("postgres")
+                ? Dialect.POSTGRES
                 : settings.type().startsWith("mysql") ? Dialect.MYSQL : Dialect.SQLITE;
         SqlAddress address = SqlAddress.of(settings, dialect);
         HikariConfig config = new HikariConfig();
@@ -41,8 +42,10 @@ public final class SqlStoreProvider implements FilerStoreProvider {
             config.setPassword(address.password());
             int maxOpen = settings.integer("connection_max_open", 50, 0, MAX_CONNECTIONS);
             config.setMaximumPoolSize(maxOpen == 0 ? 50 : maxOpen);
-            config.setMinimumIdle(Math.min(config.getMaximumPoolSize(), settings.integer("connection_max_idle", 2, 0, MAX_CONNECTIONS)));
-            config.setMaxLifetime(1000L * Math.max(30, settings.integer("connection_max_lifetime_seconds", 300, 0, MAX_LIFETIME_SECONDS)));
+            config.setMinimumIdle(Math.min(
+                    config.getMaximumPoolSize(), settings.integer("connection_max_idle", 2, 0, MAX_CONNECTIONS)));
+            config.setMaxLifetime(1000L
+                    * Math.max(30, settings.integer("connection_max_lifetime_seconds", 300, 0, MAX_LIFETIME_SECONDS)));
         } else {
             config.setMaximumPoolSize(1);
             config.setConnectionInitSql("PRAGMA busy_timeout = 5000");
@@ -50,9 +53,12 @@ public final class SqlStoreProvider implements FilerStoreProvider {
         }
         try {
             HikariDataSource connections = new HikariDataSource(config);
-            boolean hasBucketTables = !settings.type().equals("postgres") && !settings.type().equals("mysql");
-            String buckets = hasBucketTables ? settings.configuration().text("filer.options.buckets_folder", "/buckets") : "";
-            return SqlStore.open(connections, address.description(), new Tables(dialect, buckets, settings.text("createTable", "")));
+            boolean hasBucketTables =
+                    !settings.type().equals("postgres") && !settings.type().equals("mysql");
+            String buckets =
+                    hasBucketTables ? settings.configuration().text("filer.options.buckets_folder", "/buckets") : "";
+            return SqlStore.open(
+                    connections, address.description(), new Tables(dialect, buckets, settings.text("createTable", "")));
         } catch (PoolInitializationException failed) {
             Throwable cause = failed.getCause() == null ? failed : failed.getCause();
             throw new IOException("cannot connect to " + address.description() + ": " + cause.getMessage(), failed);

@@ -63,7 +63,9 @@ final class Tables {
         String below = directory.substring(buckets.length() + 1);
         int slash = below.indexOf('/');
         String bucket = slash < 0 ? below : below.substring(0, slash);
-        return hasTable(bucket) ? new Place(bucket, slash < 0 ? "/" : below.substring(slash)) : new Place(MAIN, directory);
+        return hasTable(bucket)
+                ? new Place(bucket, slash < 0 ? "/" : below.substring(slash))
+                : new Place(MAIN, directory);
     }
 
     /** Returns whether the entry is a bucket with its own table. */
@@ -92,17 +94,21 @@ final class Tables {
         String collation = dialect != Dialect.MYSQL ? "" : text(connection, """
                 SELECT collation_name FROM information_schema.collations
                 WHERE collation_name IN ('utf8mb4_nopad_bin', 'utf8mb4_0900_bin') ORDER BY 1 DESC""").orElse("utf8mb4_bin");
-        String wanted = statement.isBlank() ? dialect.create(name, collation) : statement.replace("%[1]s", name).replace("%s", name);
+        String wanted = statement.isBlank()
+                ? dialect.create(name, collation)
+                : statement.replace("%[1]s", name).replace("%s", name);
         try (PreparedStatement create = connection.prepareStatement(wanted)) {
             create.execute();
         }
-        return find(connection, name).orElseThrow(() -> new SQLException("table " + name + " is missing after creation"));
+        return find(connection, name)
+                .orElseThrow(() -> new SQLException("table " + name + " is missing after creation"));
     }
 
     /** Drops the table of a deleted bucket if it is empty. */
     void dropIfEmpty(Connection connection, String name) throws SQLException {
         if (find(connection, name).isEmpty()) return;
-        if (text(connection, "SELECT name FROM " + dialect.quoted(name) + " LIMIT 1").isPresent()) return;
+        if (text(connection, "SELECT name FROM " + dialect.quoted(name) + " LIMIT 1")
+                .isPresent()) return;
         known.remove(name);
         try (PreparedStatement drop = connection.prepareStatement("DROP TABLE " + dialect.quoted(name))) {
             drop.execute();
@@ -111,26 +117,32 @@ final class Tables {
 
     private Optional<Table> describe(Connection connection, String name) throws SQLException {
         return switch (dialect) {
-            case SQLITE -> text(connection, "SELECT name FROM sqlite_master WHERE type = 'table' AND name = ?", name)
-                    .map(found -> new Table(name, true, false));
-            case POSTGRES -> text(connection, """
+            case SQLITE ->
+                text(connection, "SELECT name FROM sqlite_master WHERE type = 'table' AND name = ?", name)
+                        .map(found -> new Table(name, true, false));
+            case POSTGRES ->
+                text(connection, """
                     SELECT coalesce(c.collation_name, d.datcollate) FROM information_schema.columns c, pg_database d
                     WHERE c.table_schema = current_schema() AND c.table_name = ? AND c.column_name = 'name'
                     AND d.datname = current_database()""", name)
-                    .map(collation -> new Table(name, ORDERED_BY_BYTES.contains(collation.toLowerCase(Locale.ROOT)), false));
+                        .map(collation ->
+                                new Table(name, ORDERED_BY_BYTES.contains(collation.toLowerCase(Locale.ROOT)), false));
             case MYSQL -> {
                 Optional<String> collation = text(connection, """
                         SELECT collation_name FROM information_schema.columns
                         WHERE table_schema = DATABASE() AND table_name = ? AND column_name = 'name'""", name);
                 if (collation.isPresent() && !collation.get().endsWith("_bin")) {
-                    throw new SQLException("table " + name + " has a collation that ignores case or accents (" + collation.get() + "). Run: ALTER TABLE `" + name + "` MODIFY name VARCHAR(766) COLLATE utf8mb4_bin NOT NULL;");
+                    throw new SQLException("table " + name + " has a collation that ignores case or accents ("
+                            + collation.get() + "). Run: ALTER TABLE `" + name
+                            + "` MODIFY name VARCHAR(766) COLLATE utf8mb4_bin NOT NULL;");
                 }
                 yield collation.map(text -> new Table(name, true, !text.contains("nopad") && !text.contains("0900")));
             }
         };
     }
 
-    private static Optional<String> text(Connection connection, String query, String... parameters) throws SQLException {
+    private static Optional<String> text(Connection connection, String query, String... parameters)
+            throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(query)) {
             for (int i = 0; i < parameters.length; i++) statement.setString(i + 1, parameters[i]);
             try (ResultSet rows = statement.executeQuery()) {

@@ -3,8 +3,8 @@ package dev.kelpfs.identity.action;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.ResponseDocument;
-import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.CredentialGenerator;
+import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.identity.stored.StoredRecord;
@@ -30,7 +30,12 @@ final class AccessKeys {
     private final CredentialGenerator newKeys;
     private final InstantSource clock;
 
-    AccessKeys(IamFiles files, Users users, StoredIdentities identities, CredentialGenerator newKeys, InstantSource clock) {
+    AccessKeys(
+            IamFiles files,
+            Users users,
+            StoredIdentities identities,
+            CredentialGenerator newKeys,
+            InstantSource clock) {
         this.files = files;
         this.users = users;
         this.identities = identities;
@@ -43,35 +48,59 @@ final class AccessKeys {
         users.requireStored(name);
         Instant now = clock.instant();
         Credential key = Credential.newBuilder()
-                .setAccessKey(newKeys.id("AKIA")).setSecretKey(newKeys.secret()).setStatus(ACTIVE).build();
+                .setAccessKey(newKeys.id("AKIA"))
+                .setSecretKey(newKeys.secret())
+                .setStatus(ACTIVE)
+                .build();
         files.change(transaction -> {
             StoredRecord<Identity> user = transaction.require(RecordKind.USERS, name);
             if (user.record().getCredentialsCount() >= MAX_KEYS_PER_USER) {
-                throw IamError.LIMIT_EXCEEDED.failure("a user can have at most " + MAX_KEYS_PER_USER + " access keys; delete one from " + name + " first");
+                throw IamError.LIMIT_EXCEEDED.failure("a user can have at most " + MAX_KEYS_PER_USER
+                        + " access keys; delete one from " + name + " first");
             }
-            transaction.put(RecordKind.USERS, user.with(user.record().toBuilder().addCredentials(key).build())
-                    .withDetails(details -> details.putKeys(key.getAccessKey(), now.getEpochSecond())));
+            transaction.put(
+                    RecordKind.USERS,
+                    user.with(user.record().toBuilder().addCredentials(key).build())
+                            .withDetails(details -> details.putKeys(key.getAccessKey(), now.getEpochSecond())));
             return name;
         });
-        response.open("AccessKey", element -> Users.writeName(element, name).text("AccessKeyId", key.getAccessKey())
-                .text("Status", ACTIVE).text("SecretAccessKey", key.getSecretKey()).time("CreateDate", now));
+        response.open(
+                "AccessKey",
+                element -> Users.writeName(element, name)
+                        .text("AccessKeyId", key.getAccessKey())
+                        .text("Status", ACTIVE)
+                        .text("SecretAccessKey", key.getSecretKey())
+                        .time("CreateDate", now));
     }
 
     void list(Call call, ResponseDocument response) throws IOException {
         String name = Users.name(call);
         StoredRecord<Identity> user = files.require(RecordKind.USERS, name);
-        ResultPage<Credential> page = ResultPage.of(user.record().getCredentialsList(), Credential::getAccessKey, call.form());
-        page.end(response.list("AccessKeyMetadata", page.items(), (member, key) -> Users.writeName(member, name)
-                .text("AccessKeyId", key.getAccessKey()).text("Status", key.getStatus().isEmpty() ? ACTIVE : key.getStatus())
-                .time("CreateDate", Instant.ofEpochSecond(
-                        user.details().getKeysOrDefault(key.getAccessKey(), user.details().getCreated())))));
+        ResultPage<Credential> page =
+                ResultPage.of(user.record().getCredentialsList(), Credential::getAccessKey, call.form());
+        page.end(response.list(
+                "AccessKeyMetadata",
+                page.items(),
+                (member, key) -> Users.writeName(member, name)
+                        .text("AccessKeyId", key.getAccessKey())
+                        .text("Status", key.getStatus().isEmpty() ? ACTIVE : key.getStatus())
+                        .time(
+                                "CreateDate",
+                                Instant.ofEpochSecond(user.details()
+                                        .getKeysOrDefault(
+                                                key.getAccessKey(),
+                                                user.details().getCreated())))));
     }
 
     /** Reports when a key was last used, to the minute, which helps identify keys that are no longer needed. */
     void lastUsed(Call call, ResponseDocument response) throws IOException {
         String id = call.form().required("AccessKeyId");
-        String user = identities.latest().holderOf(id).map(holder -> AccountName.of(holder.identity().name()))
-                .filter(name -> name.account().equals(files.account().separate())).map(AccountName::name)
+        String user = identities
+                .latest()
+                .holderOf(id)
+                .map(holder -> AccountName.of(holder.identity().name()))
+                .filter(name -> name.account().equals(files.account().separate()))
+                .map(AccountName::name)
                 .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("no active access key " + id));
         Optional<Instant> last = identities.uses().lastUsed(id);
         Users.writeName(response, user).open("AccessKeyLastUsed", used -> {
@@ -82,7 +111,8 @@ final class AccessKeys {
 
     void update(Call call, ResponseDocument response) throws IOException {
         String status = call.form().required("Status");
-        if (!STATUSES.contains(status)) throw IamError.VALIDATION_ERROR.failure("Status must be one of " + STATUSES + ", got " + status);
+        if (!STATUSES.contains(status))
+            throw IamError.VALIDATION_ERROR.failure("Status must be one of " + STATUSES + ", got " + status);
         change(call, key -> List.of(key.toBuilder().setStatus(status).build()));
     }
 
@@ -106,10 +136,15 @@ final class AccessKeys {
                 throw IamError.NO_SUCH_ENTITY.failure("user " + name + " has no access key " + id);
             }
             List<Credential> remaining = old.stream()
-                    .flatMap(key -> key.getAccessKey().equals(id) ? change.apply(key).stream() : Stream.of(key)).toList();
-            StoredRecord<Identity> changed = user.with(user.record().toBuilder().clearCredentials().addAllCredentials(remaining).build());
+                    .flatMap(key -> key.getAccessKey().equals(id) ? change.apply(key).stream() : Stream.of(key))
+                    .toList();
+            StoredRecord<Identity> changed = user.with(user.record().toBuilder()
+                    .clearCredentials()
+                    .addAllCredentials(remaining)
+                    .build());
             boolean isDeleted = remaining.size() < old.size();
-            transaction.put(RecordKind.USERS, isDeleted ? changed.withDetails(details -> details.removeKeys(id)) : changed);
+            transaction.put(
+                    RecordKind.USERS, isDeleted ? changed.withDetails(details -> details.removeKeys(id)) : changed);
             return name;
         });
     }

@@ -7,8 +7,8 @@ import dev.kelpfs.identity.ActionKind;
 import dev.kelpfs.identity.protocol.ResponseDocument;
 import dev.kelpfs.identity.protocol.Service;
 import dev.kelpfs.identity.provider.ProviderTokens;
-import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.CredentialGenerator;
+import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -36,7 +36,10 @@ final class AccountActions {
      * @param tokens see {@link IamApi}
      */
     record Dependencies(
-            StoredIdentities identities, InstantSource clock, CredentialGenerator newKeys, Function<String, Optional<ActionKind>> kinds,
+            StoredIdentities identities,
+            InstantSource clock,
+            CredentialGenerator newKeys,
+            Function<String, Optional<ActionKind>> kinds,
             ProviderTokens tokens) {}
 
     AccountActions(IamFiles files, Dependencies dependencies) {
@@ -84,65 +87,103 @@ final class AccountActions {
     private static Map<String, Action> stubActions() {
         return Map.ofEntries(
                 entry("ListMFADevices", (call, response) -> UnsupportedFeatures.list(response, "MFADevices")),
-                entry("ListVirtualMFADevices", (call, response) -> UnsupportedFeatures.list(response, "VirtualMFADevices")),
+                entry(
+                        "ListVirtualMFADevices",
+                        (call, response) -> UnsupportedFeatures.list(response, "VirtualMFADevices")),
                 entry("ListSSHPublicKeys", (call, response) -> UnsupportedFeatures.list(response, "SSHPublicKeys")),
-                entry("ListSigningCertificates", (call, response) -> UnsupportedFeatures.list(response, "Certificates")),
-                entry("ListServiceSpecificCredentials", (call, response) -> UnsupportedFeatures.list(response, "ServiceSpecificCredentials")),
-                entry("ListInstanceProfilesForRole", (call, response) -> UnsupportedFeatures.list(response, "InstanceProfiles")),
+                entry(
+                        "ListSigningCertificates",
+                        (call, response) -> UnsupportedFeatures.list(response, "Certificates")),
+                entry(
+                        "ListServiceSpecificCredentials",
+                        (call, response) -> UnsupportedFeatures.list(response, "ServiceSpecificCredentials")),
+                entry(
+                        "ListInstanceProfilesForRole",
+                        (call, response) -> UnsupportedFeatures.list(response, "InstanceProfiles")),
                 entry("ListAccountAliases", (call, response) -> UnsupportedFeatures.list(response, "AccountAliases")),
-                entry("GetLoginProfile", UnsupportedFeatures::loginProfile), entry("DeleteLoginProfile", UnsupportedFeatures::loginProfile));
+                entry("GetLoginProfile", UnsupportedFeatures::loginProfile),
+                entry("DeleteLoginProfile", UnsupportedFeatures::loginProfile));
     }
 
     private static Map<String, Action> userActions(Users users, AccessKeys keys) {
         return Map.ofEntries(
-                entry("CreateUser", users::create), entry("GetUser", users::get), entry("UpdateUser", users::update),
-                entry("DeleteUser", users::delete), entry("ListUsers", users::list), entry("TagUser", users::tag),
-                entry("UntagUser", users::untag), entry("ListUserTags", users::tags),
-                entry("CreateAccessKey", keys::create), entry("ListAccessKeys", keys::list), entry("UpdateAccessKey", keys::update),
+                entry("CreateUser", users::create),
+                entry("GetUser", users::get),
+                entry("UpdateUser", users::update),
+                entry("DeleteUser", users::delete),
+                entry("ListUsers", users::list),
+                entry("TagUser", users::tag),
+                entry("UntagUser", users::untag),
+                entry("ListUserTags", users::tags),
+                entry("CreateAccessKey", keys::create),
+                entry("ListAccessKeys", keys::list),
+                entry("UpdateAccessKey", keys::update),
                 entry("GetAccessKeyLastUsed", keys::lastUsed),
                 entry("DeleteAccessKey", keys::delete));
     }
 
     private static Map<String, Action> groupActions(Groups groups) {
         return Map.ofEntries(
-                entry("CreateGroup", groups::create), entry("GetGroup", groups::get), entry("UpdateGroup", groups::update),
-                entry("DeleteGroup", groups::delete), entry("ListGroups", groups::list), entry("AddUserToGroup", groups::add),
-                entry("RemoveUserFromGroup", groups::remove), entry("ListGroupsForUser", groups::listForUser));
+                entry("CreateGroup", groups::create),
+                entry("GetGroup", groups::get),
+                entry("UpdateGroup", groups::update),
+                entry("DeleteGroup", groups::delete),
+                entry("ListGroups", groups::list),
+                entry("AddUserToGroup", groups::add),
+                entry("RemoveUserFromGroup", groups::remove),
+                entry("ListGroupsForUser", groups::listForUser));
     }
 
     private static Map<String, Action> policyActions(ManagedPolicies policies) {
         return Map.ofEntries(
-                entry("CreatePolicy", policies::create), entry("GetPolicy", policies::get), entry("ListPolicies", policies::list),
-                entry("DeletePolicy", policies::delete), entry("ListEntitiesForPolicy", policies::entities),
-                entry("CreatePolicyVersion", policies::createVersion), entry("GetPolicyVersion", policies::getVersion),
-                entry("ListPolicyVersions", policies::listVersions), entry("DeletePolicyVersion", policies::deleteVersion),
+                entry("CreatePolicy", policies::create),
+                entry("GetPolicy", policies::get),
+                entry("ListPolicies", policies::list),
+                entry("DeletePolicy", policies::delete),
+                entry("ListEntitiesForPolicy", policies::entities),
+                entry("CreatePolicyVersion", policies::createVersion),
+                entry("GetPolicyVersion", policies::getVersion),
+                entry("ListPolicyVersions", policies::listVersions),
+                entry("DeletePolicyVersion", policies::deleteVersion),
                 entry("SetDefaultPolicyVersion", policies::setDefaultVersion));
     }
 
     private static Map<String, Action> providerActions(Providers providers) {
         return Map.ofEntries(
-                entry("CreateOpenIDConnectProvider", providers::create), entry("GetOpenIDConnectProvider", providers::get),
-                entry("ListOpenIDConnectProviders", providers::list), entry("DeleteOpenIDConnectProvider", providers::delete),
+                entry("CreateOpenIDConnectProvider", providers::create),
+                entry("GetOpenIDConnectProvider", providers::get),
+                entry("ListOpenIDConnectProviders", providers::list),
+                entry("DeleteOpenIDConnectProvider", providers::delete),
                 entry("AddClientIDToOpenIDConnectProvider", providers::addClient),
                 entry("RemoveClientIDFromOpenIDConnectProvider", providers::removeClient),
                 entry("UpdateOpenIDConnectProviderThumbprint", providers::updateThumbprints),
-                entry("TagOpenIDConnectProvider", providers::tag), entry("UntagOpenIDConnectProvider", providers::untag),
+                entry("TagOpenIDConnectProvider", providers::tag),
+                entry("UntagOpenIDConnectProvider", providers::untag),
                 entry("ListOpenIDConnectProviderTags", providers::tags));
     }
 
     private static Map<String, Action> roleActions(Roles roles) {
         return Map.ofEntries(
-                entry("CreateRole", roles::create), entry("GetRole", roles::get), entry("ListRoles", roles::list),
-                entry("UpdateRole", roles::update), entry("UpdateRoleDescription", roles::updateDescription),
-                entry("UpdateAssumeRolePolicy", roles::updateTrust), entry("DeleteRole", roles::delete), entry("TagRole", roles::tag),
-                entry("UntagRole", roles::untag), entry("ListRoleTags", roles::tags));
+                entry("CreateRole", roles::create),
+                entry("GetRole", roles::get),
+                entry("ListRoles", roles::list),
+                entry("UpdateRole", roles::update),
+                entry("UpdateRoleDescription", roles::updateDescription),
+                entry("UpdateAssumeRolePolicy", roles::updateTrust),
+                entry("DeleteRole", roles::delete),
+                entry("TagRole", roles::tag),
+                entry("UntagRole", roles::untag),
+                entry("ListRoleTags", roles::tags));
     }
 
     private static Map<String, Action> holderActions(String entityType, HeldPolicies<? extends Message> policies) {
         return Map.ofEntries(
-                entry("Attach" + entityType + "Policy", policies::attach), entry("Detach" + entityType + "Policy", policies::detach),
-                entry("ListAttached" + entityType + "Policies", policies::listAttached), entry("Put" + entityType + "Policy", policies::put),
-                entry("Get" + entityType + "Policy", policies::get), entry("Delete" + entityType + "Policy", policies::delete),
+                entry("Attach" + entityType + "Policy", policies::attach),
+                entry("Detach" + entityType + "Policy", policies::detach),
+                entry("ListAttached" + entityType + "Policies", policies::listAttached),
+                entry("Put" + entityType + "Policy", policies::put),
+                entry("Get" + entityType + "Policy", policies::get),
+                entry("Delete" + entityType + "Policy", policies::delete),
                 entry("List" + entityType + "Policies", policies::list));
     }
 }

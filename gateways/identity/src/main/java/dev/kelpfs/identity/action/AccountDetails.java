@@ -28,7 +28,8 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
     private static final String ROLES = "RoleDetailList";
     private static final String POLICIES = "Policies";
     private static final List<String> LISTS = List.of(USERS, GROUPS, ROLES, POLICIES);
-    private static final List<String> FILTERS = List.of("User", "Group", "Role", "LocalManagedPolicy", "AWSManagedPolicy");
+    private static final List<String> FILTERS =
+            List.of("User", "Group", "Role", "LocalManagedPolicy", "AWSManagedPolicy");
 
     /**
      * An element of one of the result lists.
@@ -40,13 +41,22 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
 
     /** All records of the account; each page returns a subset. */
     private record Account(
-            List<StoredRecord<Identity>> users, List<StoredRecord<Group>> groups, List<StoredRecord<IamRole>> roles,
-            List<StoredRecord<Policy>> policies, Map<String, Map<String, String>> userInlinePolicies,
+            List<StoredRecord<Identity>> users,
+            List<StoredRecord<Group>> groups,
+            List<StoredRecord<IamRole>> roles,
+            List<StoredRecord<Policy>> policies,
+            Map<String, Map<String, String>> userInlinePolicies,
             Map<String, Map<String, String>> groupInlinePolicies) {
         int attachments(String policy) {
-            long userCount = users.stream().filter(user -> user.record().getPolicyNamesList().contains(policy)).count();
-            long groupCount = groups.stream().filter(group -> group.record().getPolicyNamesList().contains(policy)).count();
-            long roleCount = roles.stream().filter(role -> role.record().getPolicyNamesList().contains(policy)).count();
+            long userCount = users.stream()
+                    .filter(user -> user.record().getPolicyNamesList().contains(policy))
+                    .count();
+            long groupCount = groups.stream()
+                    .filter(group -> group.record().getPolicyNamesList().contains(policy))
+                    .count();
+            long roleCount = roles.stream()
+                    .filter(role -> role.record().getPolicyNamesList().contains(policy))
+                    .count();
             return Math.toIntExact(userCount + groupCount + roleCount);
         }
     }
@@ -55,13 +65,18 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
         List<String> filters = call.form().texts("Filter");
         for (String each : filters) {
             if (!FILTERS.contains(each)) {
-                throw IamError.VALIDATION_ERROR.failure("Filter must be one of " + String.join(", ", FILTERS) + ", got \"" + each + "\"");
+                throw IamError.VALIDATION_ERROR.failure(
+                        "Filter must be one of " + String.join(", ", FILTERS) + ", got \"" + each + "\"");
             }
         }
-        List<Item> items = items(read()).stream().filter(item -> filters.isEmpty() || filters.contains(item.filter)).toList();
+        List<Item> items = items(read()).stream()
+                .filter(item -> filters.isEmpty() || filters.contains(item.filter))
+                .toList();
         ResultPage<Item> page = ResultPage.of(items, Item::sortKey, call.form());
         for (String list : LISTS) {
-            response.list(list, page.items().stream().filter(item -> item.list.equals(list)).toList(),
+            response.list(
+                    list,
+                    page.items().stream().filter(item -> item.list.equals(list)).toList(),
                     (member, item) -> item.content.accept(member));
         }
         page.end(response);
@@ -78,9 +93,14 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
         files.list(RecordKind.POLICIES, "", allPolicies::add);
         BuiltInPolicies.ALL.keySet().forEach(arn -> allPolicies.add(ManagedPolicies.builtIn(arn)));
         return files.change(transaction -> new Account(
-                allUsers, allGroups, allRoles, allPolicies,
-                InlinePolicies.OF_USERS.of(transaction, allUsers.stream().map(StoredRecord::name).toList()),
-                InlinePolicies.OF_GROUPS.of(transaction, allGroups.stream().map(StoredRecord::name).toList())));
+                allUsers,
+                allGroups,
+                allRoles,
+                allPolicies,
+                InlinePolicies.OF_USERS.of(
+                        transaction, allUsers.stream().map(StoredRecord::name).toList()),
+                InlinePolicies.OF_GROUPS.of(
+                        transaction, allGroups.stream().map(StoredRecord::name).toList())));
     }
 
     private List<Item> items(Account all) {
@@ -88,8 +108,10 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
         all.policies.forEach(policy -> arns.put(policy.name(), policies.arnOf(policy)));
         List<Item> items = new ArrayList<>();
         for (StoredRecord<Identity> user : all.users) {
-            List<String> memberOf = all.groups.stream().filter(group -> group.record().getMembersList().contains(user.name()))
-                    .map(StoredRecord::name).toList();
+            List<String> memberOf = all.groups.stream()
+                    .filter(group -> group.record().getMembersList().contains(user.name()))
+                    .map(StoredRecord::name)
+                    .toList();
             items.add(new Item(USERS, "User", "1/" + user.name(), member -> {
                 users.write(member, user, true);
                 writeInline(member, "UserPolicyList", all.userInlinePolicies.getOrDefault(user.name(), Map.of()));
@@ -106,21 +128,30 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
         for (StoredRecord<IamRole> role : all.roles) {
             items.add(new Item(ROLES, "Role", "3/" + role.name(), member -> {
                 roles.write(member, role, true);
-                writeInline(member.texts("InstanceProfileList", List.of()), "RolePolicyList", role.record().getInlinePoliciesMap());
+                writeInline(
+                        member.texts("InstanceProfileList", List.of()),
+                        "RolePolicyList",
+                        role.record().getInlinePoliciesMap());
                 writeAttached(member, role.record().getPolicyNamesList(), arns);
             }));
         }
         for (StoredRecord<Policy> policy : all.policies) {
             boolean isBuiltIn = BuiltInPolicies.ALL.containsKey(policy.name());
-            items.add(new Item(POLICIES, isBuiltIn ? "AWSManagedPolicy" : "LocalManagedPolicy", (isBuiltIn ? "5/" : "4/") + policy.name(),
+            items.add(new Item(
+                    POLICIES,
+                    isBuiltIn ? "AWSManagedPolicy" : "LocalManagedPolicy",
+                    (isBuiltIn ? "5/" : "4/") + policy.name(),
                     member -> policies.writeDetails(member, policy, all.attachments(policy.name()))));
         }
         return items;
     }
 
     private static void writeInline(ResponseDocument response, String list, Map<String, String> documents) {
-        response.list(list, documents.entrySet(), (member, policy) -> member
-                .text("PolicyName", policy.getKey()).text(PolicyText.DOCUMENT, PolicyText.encoded(policy.getValue())));
+        response.list(
+                list,
+                documents.entrySet(),
+                (member, policy) -> member.text("PolicyName", policy.getKey())
+                        .text(PolicyText.DOCUMENT, PolicyText.encoded(policy.getValue())));
     }
 
     /**
@@ -129,7 +160,10 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
      * @param arns policy ARNs, keyed by the name stored in the holder's record
      */
     private static void writeAttached(ResponseDocument response, List<String> names, Map<String, String> arns) {
-        response.list("AttachedManagedPolicies", names.stream().filter(arns::containsKey).toList(), (member, name) -> member
-                .text("PolicyName", name.substring(name.lastIndexOf('/') + 1)).text("PolicyArn", arns.getOrDefault(name, "")));
+        response.list(
+                "AttachedManagedPolicies",
+                names.stream().filter(arns::containsKey).toList(),
+                (member, name) -> member.text("PolicyName", name.substring(name.lastIndexOf('/') + 1))
+                        .text("PolicyArn", arns.getOrDefault(name, "")));
     }
 }

@@ -13,9 +13,16 @@ import java.util.TreeMap;
 record AccountSummary(IamFiles files) {
     /** Quota reported for the shared account, which has no limit; tools expect a number. */
     private static final int NOMINAL_QUOTA = 100_000;
+
     private static final Map<String, Integer> LIMITS = Map.of(
-            "AccessKeysPerUserQuota", AccessKeys.MAX_KEYS_PER_USER, "GroupsPerUserQuota", Groups.MAX_GROUPS_PER_USER,
-            "AttachedPoliciesPerUserQuota", HeldPolicies.MAX_ATTACHED, "VersionsPerPolicyQuota", ManagedPolicies.MAX_VERSIONS);
+            "AccessKeysPerUserQuota",
+            AccessKeys.MAX_KEYS_PER_USER,
+            "GroupsPerUserQuota",
+            Groups.MAX_GROUPS_PER_USER,
+            "AttachedPoliciesPerUserQuota",
+            HeldPolicies.MAX_ATTACHED,
+            "VersionsPerPolicyQuota",
+            ManagedPolicies.MAX_VERSIONS);
 
     void get(Call call, ResponseDocument response) throws IOException {
         Map<String, Integer> all = new TreeMap<>(LIMITS);
@@ -26,8 +33,10 @@ record AccountSummary(IamFiles files) {
         all.put("Roles", count(RecordKind.ROLES));
         all.put("Policies", count(RecordKind.POLICIES));
         all.put("Providers", count(RecordKind.PROVIDERS));
-        response.open("SummaryMap", map -> all.forEach((key, value) -> map.open(
-                "entry", entry -> entry.text("key", key).text("value", value))));
+        response.open(
+                "SummaryMap",
+                map -> all.forEach((key, value) ->
+                        map.open("entry", entry -> entry.text("key", key).text("value", value))));
     }
 
     private int count(RecordKind<?> kind) throws IOException {

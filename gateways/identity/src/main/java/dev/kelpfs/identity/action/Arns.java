@@ -40,7 +40,9 @@ record Arns(IamAccount account) {
     String name(RecordKind<?> kind, String arn) {
         Matcher parts = ARN.matcher(arn);
         if (parts.matches() && account.isOwn(parts.group(1)) && parts.group(2).equals(kind.label())) {
-            String name = kind == RecordKind.PROVIDERS ? parts.group(3) : parts.group(3).substring(parts.group(3).lastIndexOf('/') + 1);
+            String name = kind == RecordKind.PROVIDERS
+                    ? parts.group(3)
+                    : parts.group(3).substring(parts.group(3).lastIndexOf('/') + 1);
             // In the shared account, a name that starts with an account number would resolve to another account's
             // record.
             if (account.holds(AccountName.of(account.stored(name)))) return name;
@@ -53,7 +55,8 @@ record Arns(IamAccount account) {
         if (BuiltInPolicies.ALL.containsKey(arn)) return arn;
         if (arn.startsWith(BuiltInPolicies.PREFIX)) {
             throw IamError.NO_SUCH_ENTITY.failure(
-                    "policy " + arn + " does not exist; the available AWS managed policies are " + BuiltInPolicies.ALL.keySet().stream().sorted().toList());
+                    "policy " + arn + " does not exist; the available AWS managed policies are "
+                            + BuiltInPolicies.ALL.keySet().stream().sorted().toList());
         }
         return name(RecordKind.POLICIES, arn);
     }

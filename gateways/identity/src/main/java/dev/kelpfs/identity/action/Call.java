@@ -17,7 +17,8 @@ import java.util.function.Function;
  * @param signer the caller that signed the request
  * @param keys the condition keys of the HTTP request, looked up by lowercase name
  */
-public record Call(Service service, String action, CallParameters form, Signer signer, Function<String, List<String>> keys) {
+public record Call(
+        Service service, String action, CallParameters form, Signer signer, Function<String, List<String>> keys) {
     private static final String REQUEST_TAG = "aws:requesttag/";
 
     /**
@@ -79,7 +80,8 @@ public record Call(Service service, String action, CallParameters form, Signer s
             case "sts:sourceidentity" -> parameter("SourceIdentity");
             case "sts:transitivetagkeys" -> form.texts("TransitiveTagKeys");
             case "iam:policyarn" -> parameter("PolicyArn");
-            case "aws:tagkeys" -> form.forms("Tags").stream().map(tag -> tag.text("Key")).toList();
+            case "aws:tagkeys" ->
+                form.forms("Tags").stream().map(tag -> tag.text("Key")).toList();
             default -> key.startsWith(REQUEST_TAG) ? tag(key.substring(REQUEST_TAG.length())) : keys.apply(key);
         };
     }
@@ -89,7 +91,9 @@ public record Call(Service service, String action, CallParameters form, Signer s
     }
 
     private List<String> tag(String name) {
-        return form.forms("Tags").stream().filter(tag -> tag.text("Key").toLowerCase(Locale.ROOT).equals(name))
-                .map(tag -> tag.text("Value")).toList();
+        return form.forms("Tags").stream()
+                .filter(tag -> tag.text("Key").toLowerCase(Locale.ROOT).equals(name))
+                .map(tag -> tag.text("Value"))
+                .toList();
     }
 }

@@ -2,9 +2,9 @@ package dev.kelpfs.identity.action;
 
 import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.ResponseDocument;
+import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.InlinePolicies;
-import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredRecord;
 import dev.kelpfs.wire.iam.Group;
@@ -40,8 +40,14 @@ final class Groups {
 
     void create(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
-        StoredRecord<Group> group = new StoredRecord<>(name, Group.newBuilder().setName(name).build(), IamDetails.newBuilder()
-                .setId(newKeys.id("AGPA")).setPath(call.form().path("Path")).setCreated(clock.instant().getEpochSecond()).build());
+        StoredRecord<Group> group = new StoredRecord<>(
+                name,
+                Group.newBuilder().setName(name).build(),
+                IamDetails.newBuilder()
+                        .setId(newKeys.id("AGPA"))
+                        .setPath(call.form().path("Path"))
+                        .setCreated(clock.instant().getEpochSecond())
+                        .build());
         files.change(transaction -> {
             transaction.requireNew(RecordKind.GROUPS, name);
             transaction.put(RecordKind.GROUPS, group);
@@ -51,8 +57,12 @@ final class Groups {
     }
 
     void write(ResponseDocument response, StoredRecord<Group> group) {
-        String id = group.details().getId().isEmpty() ? group.name() : group.details().getId();
-        response.text("Path", group.details().getPath()).text("GroupName", group.name()).text("GroupId", id)
+        String id = group.details().getId().isEmpty()
+                ? group.name()
+                : group.details().getId();
+        response.text("Path", group.details().getPath())
+                .text("GroupName", group.name())
+                .text("GroupId", id)
                 .text("Arn", new Arns(files.account()).of(RecordKind.GROUPS, group))
                 .time("CreateDate", Instant.ofEpochSecond(group.details().getCreated()));
     }
@@ -61,8 +71,8 @@ final class Groups {
         StoredRecord<Group> group = files.require(RecordKind.GROUPS, name(call));
         response.open("Group", found -> write(found, group));
         ResultPage<String> page = ResultPage.of(group.record().getMembersList(), member -> member, call.form());
-        ResultPage<StoredRecord<Identity>> members = new ResultPage<>(
-                files.findAll(RecordKind.USERS, page.items()), page.next());
+        ResultPage<StoredRecord<Identity>> members =
+                new ResultPage<>(files.findAll(RecordKind.USERS, page.items()), page.next());
         members.end(response.list("Users", members.items(), (member, user) -> users.write(member, user, false)));
     }
 
@@ -80,10 +90,12 @@ final class Groups {
 
     void update(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
-        String newName = call.form().optionalName("NewGroupName", MAX_NAME_LENGTH).orElse(name);
+        String newName =
+                call.form().optionalName("NewGroupName", MAX_NAME_LENGTH).orElse(name);
         files.change(transaction -> {
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
-            if (call.form().has("NewPath")) group = group.withDetails(details -> details.setPath(call.form().path("NewPath")));
+            if (call.form().has("NewPath"))
+                group = group.withDetails(details -> details.setPath(call.form().path("NewPath")));
             if (!newName.equals(name)) {
                 if (!newName.equalsIgnoreCase(name)) transaction.requireNew(RecordKind.GROUPS, newName);
                 Map<String, String> inline = InlinePolicies.OF_GROUPS.of(transaction, name);
@@ -92,7 +104,8 @@ final class Groups {
                     InlinePolicies.OF_GROUPS.put(transaction, newName, inline);
                 }
                 transaction.delete(RecordKind.GROUPS, name);
-                group = group.named(newName).with(group.record().toBuilder().setName(newName).build());
+                group = group.named(newName)
+                        .with(group.record().toBuilder().setName(newName).build());
             }
             transaction.put(RecordKind.GROUPS, group);
             return newName;
@@ -103,9 +116,11 @@ final class Groups {
         String name = name(call);
         files.change(transaction -> {
             Group group = transaction.require(RecordKind.GROUPS, name).record();
-            boolean hasPolicies = group.getPolicyNamesCount() > 0 || !InlinePolicies.OF_GROUPS.of(transaction, name).isEmpty();
+            boolean hasPolicies = group.getPolicyNamesCount() > 0
+                    || !InlinePolicies.OF_GROUPS.of(transaction, name).isEmpty();
             if (group.getMembersCount() > 0 || hasPolicies) {
-                throw IamError.DELETE_CONFLICT.failure("group " + name + " still has " + (hasPolicies ? "policies" : "members") + "; remove them first");
+                throw IamError.DELETE_CONFLICT.failure("group " + name + " still has "
+                        + (hasPolicies ? "policies" : "members") + "; remove them first");
             }
             transaction.delete(RecordKind.GROUPS, name);
             return name;
@@ -116,13 +131,18 @@ final class Groups {
         String user = call.form().name(Users.NAME, Users.MAX_NAME_LENGTH);
         users.requireStored(user);
         String name = name(call);
-        int others = (int) users.groups(user).stream().filter(group -> !group.name().equals(name)).count();
-        if (others >= MAX_GROUPS_PER_USER) throw IamError.LIMIT_EXCEEDED.failure("a user can belong to at most " + MAX_GROUPS_PER_USER + " groups");
+        int others = (int) users.groups(user).stream()
+                .filter(group -> !group.name().equals(name))
+                .count();
+        if (others >= MAX_GROUPS_PER_USER)
+            throw IamError.LIMIT_EXCEEDED.failure("a user can belong to at most " + MAX_GROUPS_PER_USER + " groups");
         files.change(transaction -> {
             transaction.require(RecordKind.USERS, user);
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
             if (!group.record().getMembersList().contains(user)) {
-                transaction.put(RecordKind.GROUPS, group.with(group.record().toBuilder().addMembers(user).build()));
+                transaction.put(
+                        RecordKind.GROUPS,
+                        group.with(group.record().toBuilder().addMembers(user).build()));
             }
             return name;
         });
@@ -133,11 +153,18 @@ final class Groups {
         String name = name(call);
         files.change(transaction -> {
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
-            List<String> remaining = group.record().getMembersList().stream().filter(member -> !member.equals(user)).toList();
+            List<String> remaining = group.record().getMembersList().stream()
+                    .filter(member -> !member.equals(user))
+                    .toList();
             if (remaining.size() == group.record().getMembersCount()) {
                 throw IamError.NO_SUCH_ENTITY.failure("user " + user + " is not a member of group " + name);
             }
-            transaction.put(RecordKind.GROUPS, group.with(group.record().toBuilder().clearMembers().addAllMembers(remaining).build()));
+            transaction.put(
+                    RecordKind.GROUPS,
+                    group.with(group.record().toBuilder()
+                            .clearMembers()
+                            .addAllMembers(remaining)
+                            .build()));
             return name;
         });
     }

@@ -34,14 +34,19 @@ final class HeldPolicies<M extends Message> {
      * @param maxInlineLength limit on the combined length of a holder's inline policies, in characters
      */
     private record HolderType<M extends Message>(
-            RecordKind<M> kind, String parameter, int maxNameLength, int maxInlineLength, Function<M, List<String>> attached,
+            RecordKind<M> kind,
+            String parameter,
+            int maxNameLength,
+            int maxInlineLength,
+            Function<M, List<String>> attached,
             BiFunction<M, List<String>, M> withAttached) {}
 
     /** Storage for inline policies. */
     private interface Inline<M extends Message> {
         Map<String, String> read(IamFiles.Transaction transaction, StoredRecord<M> holder) throws IOException;
 
-        void write(IamFiles.Transaction transaction, StoredRecord<M> holder, Map<String, String> documents) throws IOException;
+        void write(IamFiles.Transaction transaction, StoredRecord<M> holder, Map<String, String> documents)
+                throws IOException;
     }
 
     private final IamFiles files;
@@ -55,31 +60,66 @@ final class HeldPolicies<M extends Message> {
     }
 
     static HeldPolicies<Identity> users(IamFiles files) {
-        return new HeldPolicies<>(files, new HolderType<>(
-                RecordKind.USERS, Users.NAME, Users.MAX_NAME_LENGTH, 2048, Identity::getPolicyNamesList,
-                (user, names) -> user.toBuilder().clearPolicyNames().addAllPolicyNames(names).build()), inFile(InlinePolicies.OF_USERS));
+        return new HeldPolicies<>(
+                files,
+                new HolderType<>(
+                        RecordKind.USERS,
+                        Users.NAME,
+                        Users.MAX_NAME_LENGTH,
+                        2048,
+                        Identity::getPolicyNamesList,
+                        (user, names) -> user.toBuilder()
+                                .clearPolicyNames()
+                                .addAllPolicyNames(names)
+                                .build()),
+                inFile(InlinePolicies.OF_USERS));
     }
 
     static HeldPolicies<Group> groups(IamFiles files) {
-        return new HeldPolicies<>(files, new HolderType<>(
-                RecordKind.GROUPS, Groups.NAME, Groups.MAX_NAME_LENGTH, 5120, Group::getPolicyNamesList,
-                (group, names) -> group.toBuilder().clearPolicyNames().addAllPolicyNames(names).build()), inFile(InlinePolicies.OF_GROUPS));
+        return new HeldPolicies<>(
+                files,
+                new HolderType<>(
+                        RecordKind.GROUPS,
+                        Groups.NAME,
+                        Groups.MAX_NAME_LENGTH,
+                        5120,
+                        Group::getPolicyNamesList,
+                        (group, names) -> group.toBuilder()
+                                .clearPolicyNames()
+                                .addAllPolicyNames(names)
+                                .build()),
+                inFile(InlinePolicies.OF_GROUPS));
     }
 
     static HeldPolicies<IamRole> roles(IamFiles files) {
-        return new HeldPolicies<>(files, new HolderType<>(
-                RecordKind.ROLES, Roles.NAME, Roles.MAX_NAME_LENGTH, 10_240, IamRole::getPolicyNamesList,
-                (role, names) -> role.toBuilder().clearPolicyNames().addAllPolicyNames(names).build()), new Inline<>() {
+        return new HeldPolicies<>(
+                files,
+                new HolderType<>(
+                        RecordKind.ROLES,
+                        Roles.NAME,
+                        Roles.MAX_NAME_LENGTH,
+                        10_240,
+                        IamRole::getPolicyNamesList,
+                        (role, names) -> role.toBuilder()
+                                .clearPolicyNames()
+                                .addAllPolicyNames(names)
+                                .build()),
+                new Inline<>() {
                     @Override
                     public Map<String, String> read(IamFiles.Transaction transaction, StoredRecord<IamRole> role) {
                         return role.record().getInlinePoliciesMap();
                     }
 
                     @Override
-                    public void write(IamFiles.Transaction transaction, StoredRecord<IamRole> role, Map<String, String> documents)
+                    public void write(
+                            IamFiles.Transaction transaction, StoredRecord<IamRole> role, Map<String, String> documents)
                             throws IOException {
-                        transaction.put(RecordKind.ROLES, role.with(
-                                role.record().toBuilder().clearInlinePolicies().putAllInlinePolicies(documents).build()));
+                        transaction.put(
+                                RecordKind.ROLES,
+                                role.with(role.record().toBuilder()
+                                        .clearInlinePolicies()
+                                        .putAllInlinePolicies(documents)
+                                        .build()));
                     }
                 });
     }
@@ -87,7 +127,8 @@ final class HeldPolicies<M extends Message> {
     private static <M extends Message> Inline<M> inFile(InlinePolicies all) {
         return new Inline<>() {
             @Override
-            public Map<String, String> read(IamFiles.Transaction transaction, StoredRecord<M> holder) throws IOException {
+            public Map<String, String> read(IamFiles.Transaction transaction, StoredRecord<M> holder)
+                    throws IOException {
                 return all.of(transaction, holder.name());
             }
 
@@ -112,7 +153,8 @@ final class HeldPolicies<M extends Message> {
             if (attached.contains(policy)) return policy;
             attached.add(policy);
             if (attached.size() > MAX_ATTACHED) {
-                throw IamError.LIMIT_EXCEEDED.failure("at most " + MAX_ATTACHED + " policies can be attached to a " + holderType.kind.label());
+                throw IamError.LIMIT_EXCEEDED.failure(
+                        "at most " + MAX_ATTACHED + " policies can be attached to a " + holderType.kind.label());
             }
             transaction.put(holderType.kind, holder.with(holderType.withAttached.apply(holder.record(), attached)));
             return policy;
@@ -139,13 +181,19 @@ final class HeldPolicies<M extends Message> {
         for (String name : holderType.attached.apply(holder.record())) {
             Optional<String> arn = ManagedPolicies.arn(files, name);
             // Skip deleted policies; they no longer have any effect.
-            if (arn.isEmpty() || !arn.get().startsWith(ManagedPolicies.path(arn.get(), call.form().text("PathPrefix")))) continue;
+            if (arn.isEmpty()
+                    || !arn.get()
+                            .startsWith(
+                                    ManagedPolicies.path(arn.get(), call.form().text("PathPrefix")))) continue;
             names.add(name);
             arns.put(name, arn.get());
         }
         ResultPage<String> page = ResultPage.of(names, name -> name, call.form());
-        page.end(response.list("AttachedPolicies", page.items(), (member, name) -> member
-                .text(POLICY, name.substring(name.lastIndexOf('/') + 1)).text("PolicyArn", arns.getOrDefault(name, ""))));
+        page.end(response.list(
+                "AttachedPolicies",
+                page.items(),
+                (member, name) -> member.text(POLICY, name.substring(name.lastIndexOf('/') + 1))
+                        .text("PolicyArn", arns.getOrDefault(name, ""))));
     }
 
     void put(Call call, ResponseDocument response) throws IOException {
@@ -165,7 +213,9 @@ final class HeldPolicies<M extends Message> {
         String name = call.form().name(POLICY, MAX_POLICY_NAME_LENGTH);
         String holder = name(call);
         String document = Optional.ofNullable(documents(holder).get(name)).orElseThrow(() -> missing(name, holder));
-        response.text(holderType.parameter, holder).text(POLICY, name).text(PolicyText.DOCUMENT, PolicyText.encoded(document));
+        response.text(holderType.parameter, holder)
+                .text(POLICY, name)
+                .text(PolicyText.DOCUMENT, PolicyText.encoded(document));
     }
 
     private static RuntimeException missing(String name, String holder) {

@@ -1,7 +1,5 @@
 package dev.kelpfs.identity.action;
 
-import static java.util.Map.entry;
-
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.ActionKind;
 import dev.kelpfs.identity.Identity;
@@ -13,9 +11,9 @@ import dev.kelpfs.identity.protocol.ResponseDocument;
 import dev.kelpfs.identity.protocol.Service;
 import dev.kelpfs.identity.provider.IdentityProvider;
 import dev.kelpfs.identity.provider.ProviderTokens;
+import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.IamAccount;
 import dev.kelpfs.identity.stored.IamFiles;
-import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import java.io.IOException;
@@ -37,11 +35,12 @@ import java.util.stream.Stream;
  */
 public final class IamApi {
     /** Actions that every user may call on itself. */
-    private static final Set<String> SELF_SERVICE_ACTIONS = Set.of(
-            "GetUser", "ListAccessKeys", "ListUserPolicies", "ListAttachedUserPolicies", "ListGroupsForUser");
+    private static final Set<String> SELF_SERVICE_ACTIONS =
+            Set.of("GetUser", "ListAccessKeys", "ListUserPolicies", "ListAttachedUserPolicies", "ListGroupsForUser");
+
     private static final List<String> READ_PREFIXES = List.of("Get", "List", "Simulate");
-    private static final Map<String, RecordKind<?>> NAMES = Map.of(
-            Users.NAME, RecordKind.USERS, Groups.NAME, RecordKind.GROUPS, Roles.NAME, RecordKind.ROLES);
+    private static final Map<String, RecordKind<?>> NAMES =
+            Map.of(Users.NAME, RecordKind.USERS, Groups.NAME, RecordKind.GROUPS, Roles.NAME, RecordKind.ROLES);
     private static final int MAX_NAME_LENGTH = 128;
     private static final String POLICY = "PolicyArn";
 
@@ -68,23 +67,32 @@ public final class IamApi {
      * @param tokens verifies tokens issued by identity providers
      */
     public IamApi(
-            FileTree tree, StoredIdentities identities, InstantSource clock, RandomGenerator random, boolean isReadOnly,
-            Function<String, Optional<ActionKind>> kinds, ProviderTokens tokens) {
+            FileTree tree,
+            StoredIdentities identities,
+            InstantSource clock,
+            RandomGenerator random,
+            boolean isReadOnly,
+            Function<String, Optional<ActionKind>> kinds,
+            ProviderTokens tokens) {
         this.tree = tree;
         this.isReadOnly = isReadOnly;
-        this.dependencies = new AccountActions.Dependencies(identities, clock, new CredentialGenerator(random), kinds, tokens);
+        this.dependencies =
+                new AccountActions.Dependencies(identities, clock, new CredentialGenerator(random), kinds, tokens);
     }
 
     private AccountActions of(Call call) {
         return byAccount.computeIfAbsent(
-                account(call), account -> new AccountActions(new IamFiles(tree, dependencies.clock(), account), dependencies));
+                account(call),
+                account -> new AccountActions(new IamFiles(tree, dependencies.clock(), account), dependencies));
     }
 
     private IamAccount account(Call call) {
         if (!call.action().equals("AssumeRoleWithWebIdentity")) return IamAccount.of(call.caller());
         // The call is unsigned, so use the role's account.
         String[] role = call.form().text("RoleArn").split(":", 6);
-        return role.length == 6 && dependencies.identities().get().isSeparate(role[4]) ? IamAccount.separate(role[4]) : IamAccount.COMMON;
+        return role.length == 6 && dependencies.identities().get().isSeparate(role[4])
+                ? IamAccount.separate(role[4])
+                : IamAccount.COMMON;
     }
 
     /**
@@ -95,8 +103,10 @@ public final class IamApi {
      */
     public String respond(Call received, String requestId) throws IOException {
         AccountActions accountActions = of(received);
-        AccountActions.Action action = accountActions.find(received.service(), received.action()).orElseThrow(() -> IamError.NOT_IMPLEMENTED
-                .failure(received.service().code() + " action " + received.action() + " is not supported"));
+        AccountActions.Action action = accountActions
+                .find(received.service(), received.action())
+                .orElseThrow(() -> IamError.NOT_IMPLEMENTED.failure(
+                        received.service().code() + " action " + received.action() + " is not supported"));
         Call call = received.service() == Service.IAM ? canonicalize(received, accountActions.files()) : received;
         if (call.service() == Service.IAM) authorize(call, accountActions.files());
         IOException[] failed = new IOException[1];
@@ -121,7 +131,8 @@ public final class IamApi {
         Call changed = call;
         if (call.form().has(POLICY)) {
             String name = new Arns(files.account()).policyName(call.form().required(POLICY));
-            changed = changed.with(POLICY, ManagedPolicies.arn(files, name).orElse(call.form().text(POLICY)));
+            changed = changed.with(
+                    POLICY, ManagedPolicies.arn(files, name).orElse(call.form().text(POLICY)));
         }
         for (Map.Entry<String, RecordKind<?>> each : NAMES.entrySet()) {
             String name = call.form().text(each.getKey());
@@ -133,21 +144,26 @@ public final class IamApi {
     }
 
     private void authorize(Call call, IamFiles files) throws IOException {
-        if (call.isAnonymous()) throw IamError.MISSING_AUTHENTICATION_TOKEN.failure("this call must be signed with an access key");
+        if (call.isAnonymous())
+            throw IamError.MISSING_AUTHENTICATION_TOKEN.failure("this call must be signed with an access key");
         boolean isMutation = READ_PREFIXES.stream().noneMatch(call.action()::startsWith);
         if (isMutation && isReadOnly) {
             throw IamError.ACCESS_DENIED.failure("users and policies are read-only on this gateway (-s3.iam.readOnly)");
         }
         String resource = resource(call, files);
         Identity caller = call.caller();
-        boolean isUserSession = caller.principal().isUser() && !call.sessionToken().isEmpty();
+        boolean isUserSession =
+                caller.principal().isUser() && !call.sessionToken().isEmpty();
         Decision decision = decide(call, resource);
-        boolean isSelfService = SELF_SERVICE_ACTIONS.contains(call.action()) && caller.principal().isUser()
+        boolean isSelfService = SELF_SERVICE_ACTIONS.contains(call.action())
+                && caller.principal().isUser()
                 && (!call.form().has(Users.NAME) || call.form().text(Users.NAME).equals(call.userName()));
-        boolean isAllowed = decision == Decision.ALLOW || (decision == Decision.NONE && (caller.isAdministrator() || isSelfService));
+        boolean isAllowed = decision == Decision.ALLOW
+                || (decision == Decision.NONE && (caller.isAdministrator() || isSelfService));
         if (isAllowed && !isUserSession) return;
-        throw IamError.ACCESS_DENIED.failure("User: " + caller.principal().arn() + " is not authorized to perform: iam:" + call.action()
-                + " on resource: " + resource + (isUserSession ? ", because GetSessionToken credentials cannot call IAM" : ""));
+        throw IamError.ACCESS_DENIED.failure("User: " + caller.principal().arn() + " is not authorized to perform: iam:"
+                + call.action() + " on resource: " + resource
+                + (isUserSession ? ", because GetSessionToken credentials cannot call IAM" : ""));
     }
 
     /**
@@ -157,37 +173,60 @@ public final class IamApi {
     private static Decision decide(Call call, String resource) {
         String number = "arn:aws:iam::" + Principal.DEFAULT_ACCOUNT + ":";
         Set<Decision> decisions = Stream.of(
-                        resource, resource.replace(number, "arn:aws:iam:::"), resource.replace("arn:aws:iam:::", number))
-                .distinct().map(each -> call.caller().decide(new PolicyRequest(List.of(), "iam:" + call.action(), each, call::values)))
+                        resource,
+                        resource.replace(number, "arn:aws:iam:::"),
+                        resource.replace("arn:aws:iam:::", number))
+                .distinct()
+                .map(each ->
+                        call.caller().decide(new PolicyRequest(List.of(), "iam:" + call.action(), each, call::values)))
                 .collect(Collectors.toSet());
-        return decisions.contains(Decision.DENY) ? Decision.DENY : decisions.contains(Decision.ALLOW) ? Decision.ALLOW : Decision.NONE;
+        return decisions.contains(Decision.DENY)
+                ? Decision.DENY
+                : decisions.contains(Decision.ALLOW) ? Decision.ALLOW : Decision.NONE;
     }
 
     /** Returns the ARN of the resource that a call targets. */
     private static String resource(Call call, IamFiles files) throws IOException {
         String action = call.action();
-        if (call.form().has(POLICY) && action.contains("Policy") && !action.startsWith("Attach") && !action.startsWith("Detach")) {
+        if (call.form().has(POLICY)
+                && action.contains("Policy")
+                && !action.startsWith("Attach")
+                && !action.startsWith("Detach")) {
             return call.form().text(POLICY);
         }
-        if (call.form().has(Roles.NAME)) return resource(call, files, RecordKind.ROLES, Roles.NAME, Roles.MAX_NAME_LENGTH);
-        if (call.form().has(Groups.NAME)) return resource(call, files, RecordKind.GROUPS, Groups.NAME, Groups.MAX_NAME_LENGTH);
-        if (call.form().has(Users.NAME)) return resource(call, files, RecordKind.USERS, Users.NAME, Users.MAX_NAME_LENGTH);
+        if (call.form().has(Roles.NAME))
+            return resource(call, files, RecordKind.ROLES, Roles.NAME, Roles.MAX_NAME_LENGTH);
+        if (call.form().has(Groups.NAME))
+            return resource(call, files, RecordKind.GROUPS, Groups.NAME, Groups.MAX_NAME_LENGTH);
+        if (call.form().has(Users.NAME))
+            return resource(call, files, RecordKind.USERS, Users.NAME, Users.MAX_NAME_LENGTH);
         if (call.form().has("OpenIDConnectProviderArn")) return call.form().text("OpenIDConnectProviderArn");
         if (action.equals("CreateOpenIDConnectProvider")) {
-            return new Arns(files.account()).of(RecordKind.PROVIDERS, "/", IdentityProvider.nameOf(call.form().text("Url")));
+            return new Arns(files.account())
+                    .of(
+                            RecordKind.PROVIDERS,
+                            "/",
+                            IdentityProvider.nameOf(call.form().text("Url")));
         }
         if (call.form().has("PolicySourceArn")) return call.form().text("PolicySourceArn");
-        if (action.equals("CreatePolicy")) return resource(call, files, RecordKind.POLICIES, "PolicyName", Groups.MAX_NAME_LENGTH);
+        if (action.equals("CreatePolicy"))
+            return resource(call, files, RecordKind.POLICIES, "PolicyName", Groups.MAX_NAME_LENGTH);
         // Otherwise a user that may only manage itself could read information about all users.
-        boolean isAccountWide = action.startsWith("List") || action.startsWith("GetAccount") || action.startsWith("Simulate");
-        return call.caller().principal().isUser() && !isAccountWide ? call.caller().principal().arn() : "*";
+        boolean isAccountWide =
+                action.startsWith("List") || action.startsWith("GetAccount") || action.startsWith("Simulate");
+        return call.caller().principal().isUser() && !isAccountWide
+                ? call.caller().principal().arn()
+                : "*";
     }
 
     private static String resource(Call call, IamFiles files, RecordKind<?> kind, String parameter, int maxNameLength)
             throws IOException {
         String name = call.form().name(parameter, maxNameLength);
-        String path = call.action().startsWith("Create") && call.form().has("Path") ? call.form().path("Path")
-                : files.find(kind, name).map(record -> record.details().getPath()).orElse("/");
+        String path = call.action().startsWith("Create") && call.form().has("Path")
+                ? call.form().path("Path")
+                : files.find(kind, name)
+                        .map(record -> record.details().getPath())
+                        .orElse("/");
         return new Arns(files.account()).of(kind, path, name);
     }
 }

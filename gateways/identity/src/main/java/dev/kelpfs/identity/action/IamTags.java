@@ -26,9 +26,12 @@ final class IamTags {
             String key = each.required("Key");
             String value = each.text("Value");
             if (key.length() > MAX_KEY_LENGTH || value.length() > MAX_VALUE_LENGTH) {
-                throw IamError.INVALID_INPUT.failure("tag keys are limited to " + MAX_KEY_LENGTH + " characters and values to " + MAX_VALUE_LENGTH + ", got " + key.length() + " and " + value.length());
+                throw IamError.INVALID_INPUT.failure(
+                        "tag keys are limited to " + MAX_KEY_LENGTH + " characters and values to " + MAX_VALUE_LENGTH
+                                + ", got " + key.length() + " and " + value.length());
             }
-            if (!keys.add(key.toLowerCase(Locale.ROOT))) throw IamError.INVALID_INPUT.failure("duplicate tag key " + key);
+            if (!keys.add(key.toLowerCase(Locale.ROOT)))
+                throw IamError.INVALID_INPUT.failure("duplicate tag key " + key);
             tags.add(UserTag.newBuilder().setKey(key).setValue(value).build());
         }
         return bounded(tags);
@@ -41,16 +44,20 @@ final class IamTags {
 
     /** Merges new tags into existing ones, replacing tags that have the same key. */
     static List<UserTag> with(List<UserTag> old, List<UserTag> added) {
-        List<UserTag> all = new ArrayList<>(without(old, added.stream().map(UserTag::getKey).toList()));
+        List<UserTag> all =
+                new ArrayList<>(without(old, added.stream().map(UserTag::getKey).toList()));
         all.addAll(added);
         return bounded(all);
     }
 
     static List<UserTag> without(List<UserTag> old, List<String> keys) {
-        return old.stream().filter(tag -> keys.stream().noneMatch(tag.getKey()::equalsIgnoreCase)).toList();
+        return old.stream()
+                .filter(tag -> keys.stream().noneMatch(tag.getKey()::equalsIgnoreCase))
+                .toList();
     }
 
     static void write(ResponseDocument response, List<UserTag> tags) {
-        response.list("Tags", tags, (member, tag) -> member.text("Key", tag.getKey()).text("Value", tag.getValue()));
+        response.list(
+                "Tags", tags, (member, tag) -> member.text("Key", tag.getKey()).text("Value", tag.getValue()));
     }
 }

@@ -4,8 +4,8 @@ import com.google.protobuf.Message;
 import dev.kelpfs.identity.BuiltInPolicies;
 import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.ResponseDocument;
-import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.CredentialGenerator;
+import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredRecord;
 import dev.kelpfs.wire.iam.Group;
@@ -47,7 +47,8 @@ final class ManagedPolicies {
     /** Returns the ARN of a policy given the name stored in its holders, or empty if it has been deleted. */
     static Optional<String> arn(IamFiles files, String name) throws IOException {
         if (BuiltInPolicies.ALL.containsKey(name)) return Optional.of(name);
-        return files.find(RecordKind.POLICIES, name).map(policy -> new Arns(files.account()).of(RecordKind.POLICIES, policy));
+        return files.find(RecordKind.POLICIES, name)
+                .map(policy -> new Arns(files.account()).of(RecordKind.POLICIES, policy));
     }
 
     /** Returns the ARN prefix for policies under the path {@code prefix}, in the same account as {@code arn}. */
@@ -59,16 +60,29 @@ final class ManagedPolicies {
         String name = call.form().name("PolicyName", MAX_NAME_LENGTH);
         String document = document(call);
         long now = clock.instant().getEpochSecond();
-        StoredRecord<Policy> policy = new StoredRecord<>(name, Policy.newBuilder().setName(name).setContent(document).build(),
-                IamDetails.newBuilder().setId(newKeys.id("ANPA")).setPath(call.form().path("Path")).setCreated(now).setUpdated(now)
-                        .setDescription(call.form().text("Description")).addAllTags(IamTags.of(call.form()))
-                        .setDefaultVersion(IamPolicyVersion.newBuilder().setId(FIRST_VERSION).setCreated(now)).build());
+        StoredRecord<Policy> policy = new StoredRecord<>(
+                name,
+                Policy.newBuilder().setName(name).setContent(document).build(),
+                IamDetails.newBuilder()
+                        .setId(newKeys.id("ANPA"))
+                        .setPath(call.form().path("Path"))
+                        .setCreated(now)
+                        .setUpdated(now)
+                        .setDescription(call.form().text("Description"))
+                        .addAllTags(IamTags.of(call.form()))
+                        .setDefaultVersion(IamPolicyVersion.newBuilder()
+                                .setId(FIRST_VERSION)
+                                .setCreated(now))
+                        .build());
         files.change(transaction -> {
             transaction.requireNew(RecordKind.POLICIES, name);
             transaction.put(RecordKind.POLICIES, policy);
             return name;
         });
-        response.open("Policy", created -> write(created, new Arns(files.account()).of(RecordKind.POLICIES, policy), policy.details(), 0));
+        response.open(
+                "Policy",
+                created ->
+                        write(created, new Arns(files.account()).of(RecordKind.POLICIES, policy), policy.details(), 0));
     }
 
     private static String document(Call call) {
@@ -79,17 +93,26 @@ final class ManagedPolicies {
 
     private static void write(ResponseDocument response, String arn, IamDetails details, int attachments) {
         String name = arn.substring(arn.lastIndexOf('/') + 1);
-        response.text("PolicyName", name).text("PolicyId", details.getId().isEmpty() ? name : details.getId()).text("Arn", arn)
-                .text("Path", details.getPath()).text("DefaultVersionId", defaultVersion(details).getId())
-                .text("AttachmentCount", attachments).text("PermissionsBoundaryUsageCount", 0).text("IsAttachable", true)
-                .textIfAny("Description", details.getDescription()).time("CreateDate", Instant.ofEpochSecond(details.getCreated()))
+        response.text("PolicyName", name)
+                .text("PolicyId", details.getId().isEmpty() ? name : details.getId())
+                .text("Arn", arn)
+                .text("Path", details.getPath())
+                .text("DefaultVersionId", defaultVersion(details).getId())
+                .text("AttachmentCount", attachments)
+                .text("PermissionsBoundaryUsageCount", 0)
+                .text("IsAttachable", true)
+                .textIfAny("Description", details.getDescription())
+                .time("CreateDate", Instant.ofEpochSecond(details.getCreated()))
                 .time("UpdateDate", Instant.ofEpochSecond(Math.max(details.getCreated(), details.getUpdated())));
         if (details.getTagsCount() > 0) IamTags.write(response, details.getTagsList());
     }
 
     private static IamPolicyVersion defaultVersion(IamDetails details) {
         if (details.hasDefaultVersion()) return details.getDefaultVersion();
-        return IamPolicyVersion.newBuilder().setId(FIRST_VERSION).setCreated(details.getCreated()).build();
+        return IamPolicyVersion.newBuilder()
+                .setId(FIRST_VERSION)
+                .setCreated(details.getCreated())
+                .build();
     }
 
     /** Returns the customer managed or built-in policy that the call refers to. */
@@ -104,12 +127,19 @@ final class ManagedPolicies {
      * @param arn the policy's ARN
      */
     static StoredRecord<Policy> builtIn(String arn) {
-        return new StoredRecord<>(arn, Policy.newBuilder().setName(arn).setContent(BuiltInPolicies.ALL.getOrDefault(arn, "")).build(),
+        return new StoredRecord<>(
+                arn,
+                Policy.newBuilder()
+                        .setName(arn)
+                        .setContent(BuiltInPolicies.ALL.getOrDefault(arn, ""))
+                        .build(),
                 IamDetails.newBuilder().setPath("/").build());
     }
 
     String arnOf(StoredRecord<Policy> policy) {
-        return BuiltInPolicies.ALL.containsKey(policy.name()) ? policy.name() : new Arns(files.account()).of(RecordKind.POLICIES, policy);
+        return BuiltInPolicies.ALL.containsKey(policy.name())
+                ? policy.name()
+                : new Arns(files.account()).of(RecordKind.POLICIES, policy);
     }
 
     void get(Call call, ResponseDocument response) throws IOException {
@@ -126,9 +156,15 @@ final class ManagedPolicies {
         if (!scope.equals("Local")) BuiltInPolicies.ALL.keySet().forEach(arn -> all.add(builtIn(arn)));
         if (!scope.equals("AWS")) files.list(RecordKind.POLICIES, "", all::add);
         String path = call.form().text("PathPrefix");
-        ResultPage<StoredRecord<Policy>> page = ResultPage.of(all.stream().filter(policy -> policy.details().getPath().startsWith(path)
-                && (!onlyAttached || attached.contains(policy.name()))).toList(), StoredRecord::name, call.form());
-        page.end(response.list("Policies", page.items(), (member, policy) -> write(member, arnOf(policy), policy.details(), 0)));
+        ResultPage<StoredRecord<Policy>> page = ResultPage.of(
+                all.stream()
+                        .filter(policy -> policy.details().getPath().startsWith(path)
+                                && (!onlyAttached || attached.contains(policy.name())))
+                        .toList(),
+                StoredRecord::name,
+                call.form());
+        page.end(response.list(
+                "Policies", page.items(), (member, policy) -> write(member, arnOf(policy), policy.details(), 0)));
     }
 
     void delete(Call call, ResponseDocument response) throws IOException {
@@ -137,7 +173,8 @@ final class ManagedPolicies {
         files.change(transaction -> {
             StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, name);
             if (!holders.isEmpty()) {
-                throw IamError.DELETE_CONFLICT.failure("policy " + name + " is attached to " + String.join(", ", holders));
+                throw IamError.DELETE_CONFLICT.failure(
+                        "policy " + name + " is attached to " + String.join(", ", holders));
             }
             if (policy.details().getVersionsCount() > 0) {
                 throw IamError.DELETE_CONFLICT.failure(
@@ -156,7 +193,8 @@ final class ManagedPolicies {
     private String customerPolicyName(Call call) {
         String name = new Arns(files.account()).policyName(call.form().required(ARN));
         if (!BuiltInPolicies.ALL.containsKey(name)) return name;
-        throw IamError.ACCESS_DENIED.failure(name + " is built in and cannot be modified; create a customer managed policy instead");
+        throw IamError.ACCESS_DENIED.failure(
+                name + " is built in and cannot be modified; create a customer managed policy instead");
     }
 
     private record Holder(RecordKind<?> kind, String name, String id) {
@@ -193,9 +231,11 @@ final class ManagedPolicies {
     }
 
     private <M extends Message> void addHolders(
-            List<Holder> holders, RecordKind<M> kind, String policy, Function<M, List<String>> attached) throws IOException {
+            List<Holder> holders, RecordKind<M> kind, String policy, Function<M, List<String>> attached)
+            throws IOException {
         files.list(kind, "", record -> {
-            if (attached.apply(record.record()).contains(policy)) holders.add(new Holder(kind, record.name(), record.details().getId()));
+            if (attached.apply(record.record()).contains(policy))
+                holders.add(new Holder(kind, record.name(), record.details().getId()));
             return true;
         });
     }
@@ -208,9 +248,13 @@ final class ManagedPolicies {
         response.text("IsTruncated", false);
     }
 
-    private static void writeHolders(ResponseDocument response, String list, String entityType, List<Holder> holders, RecordKind<?> kind) {
-        response.list(list, holders.stream().filter(holder -> holder.kind == kind).toList(),
-                (member, holder) -> member.text(entityType + "Name", holder.name).text(entityType + "Id", holder.id));
+    private static void writeHolders(
+            ResponseDocument response, String list, String entityType, List<Holder> holders, RecordKind<?> kind) {
+        response.list(
+                list,
+                holders.stream().filter(holder -> holder.kind == kind).toList(),
+                (member, holder) ->
+                        member.text(entityType + "Name", holder.name).text(entityType + "Id", holder.id));
     }
 
     void createVersion(Call call, ResponseDocument response) throws IOException {
@@ -221,14 +265,20 @@ final class ManagedPolicies {
             StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, customerPolicyName(call));
             List<IamPolicyVersion> others = policy.details().getVersionsList();
             if (others.size() + 1 >= MAX_VERSIONS) {
-                throw IamError.LIMIT_EXCEEDED.failure("a policy can have at most " + MAX_VERSIONS + " versions; delete one first");
+                throw IamError.LIMIT_EXCEEDED.failure(
+                        "a policy can have at most " + MAX_VERSIONS + " versions; delete one first");
             }
             IamPolicyVersion current = defaultVersion(policy.details());
             int last = Math.max(policy.details().getLastVersion(), number(current));
             IamPolicyVersion version = IamPolicyVersion.newBuilder()
-                    .setId("v" + (last + 1)).setDocument(document).setCreated(now).build();
-            StoredRecord<Policy> changed = policy.withDetails(details -> details
-                    .setDefaultVersion(current).addVersions(version).setLastVersion(last + 1).setUpdated(now));
+                    .setId("v" + (last + 1))
+                    .setDocument(document)
+                    .setCreated(now)
+                    .build();
+            StoredRecord<Policy> changed = policy.withDetails(details -> details.setDefaultVersion(current)
+                    .addVersions(version)
+                    .setLastVersion(last + 1)
+                    .setUpdated(now));
             transaction.put(RecordKind.POLICIES, isDefault ? withDefault(changed, version.getId()) : changed);
             return version;
         });
@@ -239,9 +289,11 @@ final class ManagedPolicies {
         return Integer.parseInt(version.getId().substring(1));
     }
 
-    private static void write(ResponseDocument response, IamPolicyVersion version, boolean isDefault, Optional<String> document) {
+    private static void write(
+            ResponseDocument response, IamPolicyVersion version, boolean isDefault, Optional<String> document) {
         document.ifPresent(text -> response.text("Document", PolicyText.encoded(text)));
-        response.text("VersionId", version.getId()).text("IsDefaultVersion", isDefault)
+        response.text("VersionId", version.getId())
+                .text("IsDefaultVersion", isDefault)
                 .time("CreateDate", Instant.ofEpochSecond(version.getCreated()));
     }
 
@@ -253,21 +305,31 @@ final class ManagedPolicies {
         List<IamPolicyVersion> others = new ArrayList<>(policy.details().getVersionsList());
         others.remove(target);
         others.add(old.toBuilder().setDocument(policy.record().getContent()).build());
-        return policy.with(policy.record().toBuilder().setContent(target.getDocument()).build()).withDetails(details -> details
-                .clearVersions().addAllVersions(others).setDefaultVersion(target.toBuilder().clearDocument()));
+        return policy.with(policy.record().toBuilder()
+                        .setContent(target.getDocument())
+                        .build())
+                .withDetails(details -> details.clearVersions()
+                        .addAllVersions(others)
+                        .setDefaultVersion(target.toBuilder().clearDocument()));
     }
 
     private static IamPolicyVersion version(StoredRecord<Policy> policy, String id) {
-        return policy.details().getVersionsList().stream().filter(version -> version.getId().equals(id)).findFirst()
-                .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("policy " + policy.name() + " has no version " + id));
+        return policy.details().getVersionsList().stream()
+                .filter(version -> version.getId().equals(id))
+                .findFirst()
+                .orElseThrow(
+                        () -> IamError.NO_SUCH_ENTITY.failure("policy " + policy.name() + " has no version " + id));
     }
 
     void setDefaultVersion(Call call, ResponseDocument response) throws IOException {
         String id = call.form().required("VersionId");
         files.change(transaction -> {
             StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, customerPolicyName(call));
-            transaction.put(RecordKind.POLICIES, withDefault(policy, id)
-                    .withDetails(details -> details.setUpdated(clock.instant().getEpochSecond())));
+            transaction.put(
+                    RecordKind.POLICIES,
+                    withDefault(policy, id)
+                            .withDetails(details ->
+                                    details.setUpdated(clock.instant().getEpochSecond())));
             return id;
         });
     }
@@ -278,8 +340,13 @@ final class ManagedPolicies {
         IamPolicyVersion current = defaultVersion(policy.details());
         boolean isDefault = current.getId().equals(id);
         IamPolicyVersion version = isDefault ? current : version(policy, id);
-        response.open("PolicyVersion", found -> write(
-                found, version, isDefault, Optional.of(isDefault ? policy.record().getContent() : version.getDocument())));
+        response.open(
+                "PolicyVersion",
+                found -> write(
+                        found,
+                        version,
+                        isDefault,
+                        Optional.of(isDefault ? policy.record().getContent() : version.getDocument())));
     }
 
     void listVersions(Call call, ResponseDocument response) throws IOException {
@@ -287,13 +354,22 @@ final class ManagedPolicies {
         response.text("IsTruncated", false);
     }
 
-    private static void writeVersions(ResponseDocument response, String list, StoredRecord<Policy> policy, boolean hasDocuments) {
-        IamPolicyVersion current = defaultVersion(policy.details()).toBuilder().setDocument(policy.record().getContent()).build();
+    private static void writeVersions(
+            ResponseDocument response, String list, StoredRecord<Policy> policy, boolean hasDocuments) {
+        IamPolicyVersion current = defaultVersion(policy.details()).toBuilder()
+                .setDocument(policy.record().getContent())
+                .build();
         List<IamPolicyVersion> all = new ArrayList<>(policy.details().getVersionsList());
         all.add(current);
         all.sort(Comparator.comparingInt(ManagedPolicies::number).reversed());
-        response.list(list, all, (member, version) -> write(member, version, version.equals(current),
-                Optional.of(version.getDocument()).filter(_ -> hasDocuments)));
+        response.list(
+                list,
+                all,
+                (member, version) -> write(
+                        member,
+                        version,
+                        version.equals(current),
+                        Optional.of(version.getDocument()).filter(_ -> hasDocuments)));
     }
 
     /**
@@ -311,11 +387,14 @@ final class ManagedPolicies {
         files.change(transaction -> {
             StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, customerPolicyName(call));
             if (defaultVersion(policy.details()).getId().equals(id)) {
-                throw IamError.DELETE_CONFLICT.failure(id + " is the default version; set a different default version first");
+                throw IamError.DELETE_CONFLICT.failure(
+                        id + " is the default version; set a different default version first");
             }
             List<IamPolicyVersion> remaining = new ArrayList<>(policy.details().getVersionsList());
             remaining.remove(version(policy, id));
-            transaction.put(RecordKind.POLICIES, policy.withDetails(details -> details.clearVersions().addAllVersions(remaining)));
+            transaction.put(
+                    RecordKind.POLICIES,
+                    policy.withDetails(details -> details.clearVersions().addAllVersions(remaining)));
             return id;
         });
     }

@@ -1,8 +1,8 @@
 package dev.kelpfs.identity.action;
 
+import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.identity.protocol.CallParameters;
 import dev.kelpfs.identity.protocol.IamError;
-import dev.kelpfs.identity.policy.Policy;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -55,9 +55,13 @@ final class PolicyText {
      * @throws dev.kelpfs.identity.protocol.IamException LimitExceeded
      */
     static void requireSize(Collection<String> documents, int maxLength) {
-        long characters = documents.stream().flatMapToInt(String::chars).filter(character -> !Character.isWhitespace(character)).count();
+        long characters = documents.stream()
+                .flatMapToInt(String::chars)
+                .filter(character -> !Character.isWhitespace(character))
+                .count();
         if (characters <= maxLength) return;
-        throw IamError.LIMIT_EXCEEDED.failure("policy size is limited to " + maxLength + " characters, got " + characters);
+        throw IamError.LIMIT_EXCEEDED.failure(
+                "policy size is limited to " + maxLength + " characters, got " + characters);
     }
 
     /** Percent-encodes a document for use in a response. */

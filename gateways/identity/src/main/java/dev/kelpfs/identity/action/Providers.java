@@ -24,6 +24,7 @@ final class Providers {
     static final String KEYS_TAG = "kelp:jwks-uri";
     /** Tag naming the claim that lists the policies for sessions without a role. */
     static final String POLICY_TAG = "kelp:policy-claim";
+
     private static final String ARN = "OpenIDConnectProviderArn";
     private static final int MAX_NAME_LENGTH = 200;
     private static final int MAX_CLIENT_IDS = 100;
@@ -49,26 +50,43 @@ final class Providers {
         String name = IdentityProvider.nameOf(issuer);
         boolean isValid = !name.isEmpty() && name.length() <= MAX_NAME_LENGTH && !name.startsWith(".");
         if (!isValid) return Optional.empty();
-        return files.find(RecordKind.PROVIDERS, name).filter(found -> found.record().getUrl().equals(issuer));
+        return files.find(RecordKind.PROVIDERS, name)
+                .filter(found -> found.record().getUrl().equals(issuer));
     }
 
     static Optional<String> tag(StoredRecord<IamProvider> provider, String key) {
-        return provider.details().getTagsList().stream().filter(tag -> tag.getKey().equals(key)).map(UserTag::getValue).findFirst();
+        return provider.details().getTagsList().stream()
+                .filter(tag -> tag.getKey().equals(key))
+                .map(UserTag::getValue)
+                .findFirst();
     }
 
     void create(Call call, ResponseDocument response) throws IOException {
         String url = call.form().required("Url");
         String name = IdentityProvider.nameOf(url);
         if (!url.matches("https?://[A-Za-z0-9][\\x21-\\x7e&&[^?%]]*") || name.length() > MAX_NAME_LENGTH) {
-            throw IamError.INVALID_INPUT.failure("Url must be the issuer URL, such as https://id.example.com/path, with no query string and at" + " most " + MAX_NAME_LENGTH + " characters, got " + url);
+            throw IamError.INVALID_INPUT.failure(
+                    "Url must be the issuer URL, such as https://id.example.com/path, with no query string and at"
+                            + " most " + MAX_NAME_LENGTH + " characters, got " + url);
         }
-        IamProvider provider = IamProvider.newBuilder().setUrl(url).addAllClientIds(clients(call.form().texts("ClientIDList")))
-                .addAllThumbprints(call.form().texts("ThumbprintList")).build();
+        IamProvider provider = IamProvider.newBuilder()
+                .setUrl(url)
+                .addAllClientIds(clients(call.form().texts("ClientIDList")))
+                .addAllThumbprints(call.form().texts("ThumbprintList"))
+                .build();
         List<UserTag> tags = checked(IamTags.of(call.form()));
         files.change(transaction -> {
             transaction.requireNew(RecordKind.PROVIDERS, name);
-            transaction.put(RecordKind.PROVIDERS, new StoredRecord<>(name, provider, IamDetails.newBuilder()
-                    .setPath("/").setCreated(clock.instant().getEpochSecond()).addAllTags(tags).build()));
+            transaction.put(
+                    RecordKind.PROVIDERS,
+                    new StoredRecord<>(
+                            name,
+                            provider,
+                            IamDetails.newBuilder()
+                                    .setPath("/")
+                                    .setCreated(clock.instant().getEpochSecond())
+                                    .addAllTags(tags)
+                                    .build()));
             return name;
         });
         response.text(ARN, arn(name));
@@ -77,15 +95,16 @@ final class Providers {
 
     private static List<String> clients(List<String> ids) {
         if (ids.size() <= MAX_CLIENT_IDS) return ids;
-        throw IamError.LIMIT_EXCEEDED.failure("a provider can have at most " + MAX_CLIENT_IDS + " client IDs, got " + ids.size());
+        throw IamError.LIMIT_EXCEEDED.failure(
+                "a provider can have at most " + MAX_CLIENT_IDS + " client IDs, got " + ids.size());
     }
 
     private static List<UserTag> checked(List<UserTag> tags) {
         for (UserTag tag : tags) {
             // Reject query strings, which could trigger actions on internal servers (SSRF).
             if (tag.getKey().equals(KEYS_TAG) && !tag.getValue().matches("https?://[\\x21-\\x7e&&[^?]]+")) {
-                throw IamError.INVALID_INPUT.failure(
-                        "tag " + KEYS_TAG + " must be the provider's JWKS URL with no query string, got " + tag.getValue());
+                throw IamError.INVALID_INPUT.failure("tag " + KEYS_TAG
+                        + " must be the provider's JWKS URL with no query string, got " + tag.getValue());
             }
         }
         return tags;
@@ -123,8 +142,12 @@ final class Providers {
     }
 
     private void changeClients(Call call, UnaryOperator<List<String>> change) throws IOException {
-        change(call, provider -> provider.with(provider.record().toBuilder()
-                .clearClientIds().addAllClientIds(clients(change.apply(provider.record().getClientIdsList()))).build()));
+        change(
+                call,
+                provider -> provider.with(provider.record().toBuilder()
+                        .clearClientIds()
+                        .addAllClientIds(clients(change.apply(provider.record().getClientIdsList())))
+                        .build()));
     }
 
     void addClient(Call call, ResponseDocument response) throws IOException {
@@ -139,23 +162,31 @@ final class Providers {
     void removeClient(Call call, ResponseDocument response) throws IOException {
         String id = call.form().required("ClientID");
         changeClients(call, old -> {
-            List<String> remaining = old.stream().filter(each -> !each.equals(id)).toList();
+            List<String> remaining =
+                    old.stream().filter(each -> !each.equals(id)).toList();
             if (!remaining.isEmpty() || old.isEmpty()) return remaining;
-            throw IamError.INVALID_INPUT.failure("cannot remove the last client ID " + id + "; without one, tokens issued to any application would be accepted");
+            throw IamError.INVALID_INPUT.failure("cannot remove the last client ID " + id
+                    + "; without one, tokens issued to any application would be accepted");
         });
     }
 
     void updateThumbprints(Call call, ResponseDocument response) throws IOException {
         List<String> thumbprints = call.form().texts("ThumbprintList");
-        change(call, provider -> provider.with(
-                provider.record().toBuilder().clearThumbprints().addAllThumbprints(thumbprints).build()));
+        change(
+                call,
+                provider -> provider.with(provider.record().toBuilder()
+                        .clearThumbprints()
+                        .addAllThumbprints(thumbprints)
+                        .build()));
     }
 
     private void changeTags(Call call, UnaryOperator<List<UserTag>> change) throws IOException {
-        change(call, provider -> provider.withDetails(details -> {
-            List<UserTag> changed = change.apply(details.getTagsList());
-            return details.clearTags().addAllTags(changed);
-        }));
+        change(
+                call,
+                provider -> provider.withDetails(details -> {
+                    List<UserTag> changed = change.apply(details.getTagsList());
+                    return details.clearTags().addAllTags(changed);
+                }));
     }
 
     void tag(Call call, ResponseDocument response) throws IOException {
@@ -169,13 +200,17 @@ final class Providers {
     }
 
     void tags(Call call, ResponseDocument response) throws IOException {
-        IamTags.write(response, files.require(RecordKind.PROVIDERS, name(call)).details().getTagsList());
+        IamTags.write(
+                response,
+                files.require(RecordKind.PROVIDERS, name(call)).details().getTagsList());
         response.text("IsTruncated", false);
     }
 
     /** Returns the provider settings needed to verify its tokens. */
     static IdentityProvider trusted(StoredRecord<IamProvider> provider) {
         return new IdentityProvider(
-                provider.record().getUrl(), provider.record().getClientIdsList(), tag(provider, KEYS_TAG).map(URI::create));
+                provider.record().getUrl(),
+                provider.record().getClientIdsList(),
+                tag(provider, KEYS_TAG).map(URI::create));
     }
 }

@@ -33,7 +33,8 @@ record ResultPage<T>(List<T> items, String next) {
      * @param filter selects the records to include
      */
     static <M extends Message> ResultPage<StoredRecord<M>> of(
-            IamFiles files, RecordKind<M> kind, CallParameters form, Predicate<StoredRecord<M>> filter) throws IOException {
+            IamFiles files, RecordKind<M> kind, CallParameters form, Predicate<StoredRecord<M>> filter)
+            throws IOException {
         int maxItems = form.number("MaxItems", 1, MAX_ITEMS, DEFAULT_ITEMS);
         String path = form.text("PathPrefix");
         List<StoredRecord<M>> found = new ArrayList<>();
@@ -47,8 +48,11 @@ record ResultPage<T>(List<T> items, String next) {
     /** Returns a page of an in-memory collection, in name order. */
     static <T> ResultPage<T> of(Collection<T> all, Function<T, String> name, CallParameters form) {
         int maxItems = form.number("MaxItems", 1, MAX_ITEMS, DEFAULT_ITEMS);
-        List<T> afterMarker = all.stream().filter(item -> name.apply(item).compareTo(form.text("Marker")) > 0)
-                .sorted((first, second) -> name.apply(first).compareTo(name.apply(second))).limit(maxItems + 1L).toList();
+        List<T> afterMarker = all.stream()
+                .filter(item -> name.apply(item).compareTo(form.text("Marker")) > 0)
+                .sorted((first, second) -> name.apply(first).compareTo(name.apply(second)))
+                .limit(maxItems + 1L)
+                .toList();
         return truncate(afterMarker, maxItems, name);
     }
 

@@ -3,8 +3,8 @@ package dev.kelpfs.identity.action;
 import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.ResponseDocument;
-import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.CredentialGenerator;
+import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.identity.stored.StoredRecord;
@@ -45,12 +45,21 @@ final class Roles {
 
     void create(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
-        if (call.form().has("PermissionsBoundary")) throw IamError.NOT_IMPLEMENTED.failure("permissions boundaries are not supported");
-        IamRole record = withTrustPolicy(IamRole.newBuilder().setName(name).setMaxSessionSeconds(seconds(call)),
+        if (call.form().has("PermissionsBoundary"))
+            throw IamError.NOT_IMPLEMENTED.failure("permissions boundaries are not supported");
+        IamRole record = withTrustPolicy(
+                IamRole.newBuilder().setName(name).setMaxSessionSeconds(seconds(call)),
                 PolicyText.trust(call.form(), "AssumeRolePolicyDocument"));
-        StoredRecord<IamRole> role = new StoredRecord<>(name, record, IamDetails.newBuilder()
-                .setId(newKeys.id("AROA")).setPath(call.form().path("Path")).setCreated(clock.instant().getEpochSecond())
-                .setDescription(description(call)).addAllTags(IamTags.of(call.form())).build());
+        StoredRecord<IamRole> role = new StoredRecord<>(
+                name,
+                record,
+                IamDetails.newBuilder()
+                        .setId(newKeys.id("AROA"))
+                        .setPath(call.form().path("Path"))
+                        .setCreated(clock.instant().getEpochSecond())
+                        .setDescription(description(call))
+                        .addAllTags(IamTags.of(call.form()))
+                        .build());
         files.change(transaction -> {
             transaction.requireNew(RecordKind.ROLES, name);
             transaction.put(RecordKind.ROLES, role);
@@ -66,7 +75,8 @@ final class Roles {
     private static String description(Call call) {
         String text = call.form().text("Description");
         if (text.length() <= MAX_DESCRIPTION_LENGTH) return text;
-        throw IamError.VALIDATION_ERROR.failure("Description is limited to " + MAX_DESCRIPTION_LENGTH + " characters, got " + text.length());
+        throw IamError.VALIDATION_ERROR.failure(
+                "Description is limited to " + MAX_DESCRIPTION_LENGTH + " characters, got " + text.length());
     }
 
     /**
@@ -76,19 +86,30 @@ final class Roles {
     private IamRole withTrustPolicy(IamRole.Builder role, String document) {
         Map<String, String> ids = new HashMap<>();
         for (String principal : Policy.ofRole(document).principals()) {
-            identities.get().userOf(principal).ifPresent(known -> ids.put(principal, known.principal().id()));
+            identities
+                    .get()
+                    .userOf(principal)
+                    .ifPresent(known -> ids.put(principal, known.principal().id()));
         }
-        return role.setTrustPolicy(document).clearTrustedIds().putAllTrustedIds(ids).build();
+        return role.setTrustPolicy(document)
+                .clearTrustedIds()
+                .putAllTrustedIds(ids)
+                .build();
     }
 
     void write(ResponseDocument response, StoredRecord<IamRole> role, boolean includeTags) {
-        response.text("Path", role.details().getPath()).text("RoleName", role.name()).text("RoleId", role.details().getId())
+        response.text("Path", role.details().getPath())
+                .text("RoleName", role.name())
+                .text("RoleId", role.details().getId())
                 .text("Arn", new Arns(files.account()).of(RecordKind.ROLES, role))
                 .time("CreateDate", Instant.ofEpochSecond(role.details().getCreated()))
-                .text("AssumeRolePolicyDocument", PolicyText.encoded(role.record().getTrustPolicy()))
+                .text(
+                        "AssumeRolePolicyDocument",
+                        PolicyText.encoded(role.record().getTrustPolicy()))
                 .textIfAny("Description", role.details().getDescription())
                 .text("MaxSessionDuration", role.record().getMaxSessionSeconds());
-        if (includeTags && role.details().getTagsCount() > 0) IamTags.write(response, role.details().getTagsList());
+        if (includeTags && role.details().getTagsCount() > 0)
+            IamTags.write(response, role.details().getTagsList());
     }
 
     void get(Call call, ResponseDocument response) throws IOException {
@@ -113,14 +134,18 @@ final class Roles {
         int seconds = seconds(call);
         change(call, role -> {
             IamRole record = call.form().has("MaxSessionDuration")
-                    ? role.record().toBuilder().setMaxSessionSeconds(seconds).build() : role.record();
-            return (call.form().has("Description") ? role.withDetails(details -> details.setDescription(description(call))) : role)
+                    ? role.record().toBuilder().setMaxSessionSeconds(seconds).build()
+                    : role.record();
+            return (call.form().has("Description")
+                            ? role.withDetails(details -> details.setDescription(description(call)))
+                            : role)
                     .with(record);
         });
     }
 
     void updateDescription(Call call, ResponseDocument response) throws IOException {
-        StoredRecord<IamRole> changed = change(call, role -> role.withDetails(details -> details.setDescription(description(call))));
+        StoredRecord<IamRole> changed =
+                change(call, role -> role.withDetails(details -> details.setDescription(description(call))));
         response.open("Role", role -> write(role, changed, true));
     }
 
@@ -135,7 +160,8 @@ final class Roles {
         files.change(transaction -> {
             IamRole role = transaction.require(RecordKind.ROLES, name).record();
             if (role.getPolicyNamesCount() > 0 || role.getInlinePoliciesCount() > 0) {
-                throw IamError.DELETE_CONFLICT.failure("role " + name + " still has policies; detach or delete them first");
+                throw IamError.DELETE_CONFLICT.failure(
+                        "role " + name + " still has policies; detach or delete them first");
             }
             transaction.delete(RecordKind.ROLES, name);
             return name;
@@ -144,22 +170,27 @@ final class Roles {
 
     void tag(Call call, ResponseDocument response) throws IOException {
         List<UserTag> tags = IamTags.of(call.form());
-        change(call, role -> role.withDetails(details -> {
-            List<UserTag> all = IamTags.with(details.getTagsList(), tags);
-            return details.clearTags().addAllTags(all);
-        }));
+        change(
+                call,
+                role -> role.withDetails(details -> {
+                    List<UserTag> all = IamTags.with(details.getTagsList(), tags);
+                    return details.clearTags().addAllTags(all);
+                }));
     }
 
     void untag(Call call, ResponseDocument response) throws IOException {
         List<String> keys = call.form().texts("TagKeys");
-        change(call, role -> role.withDetails(details -> {
-            List<UserTag> remaining = IamTags.without(details.getTagsList(), keys);
-            return details.clearTags().addAllTags(remaining);
-        }));
+        change(
+                call,
+                role -> role.withDetails(details -> {
+                    List<UserTag> remaining = IamTags.without(details.getTagsList(), keys);
+                    return details.clearTags().addAllTags(remaining);
+                }));
     }
 
     void tags(Call call, ResponseDocument response) throws IOException {
-        IamTags.write(response, files.require(RecordKind.ROLES, name(call)).details().getTagsList());
+        IamTags.write(
+                response, files.require(RecordKind.ROLES, name(call)).details().getTagsList());
         response.text("IsTruncated", false);
     }
 }

@@ -61,7 +61,11 @@ final class Sessions {
         String name = form.optionalName("RoleSessionName", MAX_NAME_LENGTH).orElse(sessionName(call));
         IamSession.Builder session = newSession(call).setName(name).setSourceIdentity(form.text("SourceIdentity"));
         List<UserTag> tags = IamTags.of(form);
-        if (IamTags.without(session.getTagsList(), tags.stream().map(UserTag::getKey).toList()).size() < session.getTagsCount()) {
+        if (IamTags.without(
+                                session.getTagsList(),
+                                tags.stream().map(UserTag::getKey).toList())
+                        .size()
+                < session.getTagsCount()) {
             throw IamError.INVALID_INPUT.failure("a transitive session tag cannot be overridden");
         }
         session.addAllTags(tags);
@@ -69,18 +73,25 @@ final class Sessions {
         if (form.text("RoleArn").isEmpty()) {
             limit(session, form, IamAccount.of(call.caller()));
             // MinIO clients request a session with their own permissions.
-            PolicyRequest policyRequest = request(call, call.caller().principal().arn(), "sts:AssumeRole");
+            PolicyRequest policyRequest =
+                    request(call, call.caller().principal().arn(), "sts:AssumeRole");
             if (call.caller().decide(policyRequest) == Decision.DENY) throw accessDenied(call);
             requireUser(call);
             respond(response, session, seconds(form, Optional.empty()), Optional.empty());
             return;
         }
-        Role role = role(form.text("RoleArn")).filter(found -> isTrusted(call, found, session)).orElseThrow(() -> accessDenied(call));
+        Role role = role(form.text("RoleArn"))
+                .filter(found -> isTrusted(call, found, session))
+                .orElseThrow(() -> accessDenied(call));
         limit(session, form, IamAccount.of(role));
         // As in AWS, a session cannot extend its lifetime through role chaining.
         int maxSeconds = call.caller().principal().isUser() ? role.maxSessionSeconds() : DEFAULT_SECONDS;
         session.setRole(role.name()).setRoleId(role.id());
-        respond(response, session, form.number("DurationSeconds", MIN_SECONDS, maxSeconds, DEFAULT_SECONDS), Optional.of(role));
+        respond(
+                response,
+                session,
+                form.number("DurationSeconds", MIN_SECONDS, maxSeconds, DEFAULT_SECONDS),
+                Optional.of(role));
     }
 
     /**
@@ -89,8 +100,9 @@ final class Sessions {
      */
     private static RuntimeException accessDenied(Call call) {
         String role = call.form().text("RoleArn");
-        return IamError.ACCESS_DENIED.failure("User: " + call.caller().principal().arn() + " is not authorized to perform: sts:"
-                + call.action() + (role.isEmpty() ? "" : " on resource: " + role));
+        return IamError.ACCESS_DENIED.failure(
+                "User: " + call.caller().principal().arn() + " is not authorized to perform: sts:" + call.action()
+                        + (role.isEmpty() ? "" : " on resource: " + role));
     }
 
     Optional<Role> role(String arn) {
@@ -111,20 +123,26 @@ final class Sessions {
     private static boolean isTrusted(Call call, Role role, String action) {
         Identity caller = call.caller();
         Principal principal = caller.principal();
-        PolicyRequest policyRequest = new PolicyRequest(List.of(), action, role.arn(),
+        PolicyRequest policyRequest = new PolicyRequest(
+                List.of(),
+                action,
+                role.arn(),
                 key -> role.tagValue(key).map(List::of).orElseGet(() -> call.values(key)));
         Decision own = caller.decide(policyRequest);
         if (own == Decision.DENY || !caller.isWithinLimits(policyRequest)) return false;
         List<String> direct = new ArrayList<>(principal.ownNames());
         direct.addAll(principal.roleNames());
         // The name may since have been reused by a different user.
-        direct.removeIf(name -> !role.trustedIds().getOrDefault(name, principal.id()).equals(principal.id()));
+        direct.removeIf(
+                name -> !role.trustedIds().getOrDefault(name, principal.id()).equals(principal.id()));
         List<String> account = List.of("arn:aws:iam::" + principal.account() + ":root", principal.account());
         direct.removeAll(account);
         List<String> all = new ArrayList<>(direct);
         all.addAll(account);
         if (role.trust().decide(policyRequest.withPrincipals(all)) != Decision.ALLOW) return false;
-        return own == Decision.ALLOW || caller.isAdministrator() || role.trust().decide(policyRequest.withPrincipals(direct)) == Decision.ALLOW;
+        return own == Decision.ALLOW
+                || caller.isAdministrator()
+                || role.trust().decide(policyRequest.withPrincipals(direct)) == Decision.ALLOW;
     }
 
     private static PolicyRequest request(Call call, String resource, String action) {
@@ -136,14 +154,18 @@ final class Sessions {
         if (call.isAnonymous()) throw unsigned();
         if (call.accessKeyId().isEmpty()) {
             throw IamError.ACCESS_DENIED.failure(
-                    "a session requires an access key; sign the call with the key that the server printed" + " at startup");
+                    "a session requires an access key; sign the call with the key that the server printed"
+                            + " at startup");
         }
         IamSession.Builder session = IamSession.newBuilder();
         Optional<IamSession> parent = identities.session(call.sessionToken());
         if (parent.isEmpty()) return session.setUser(call.caller().name()).setUserKey(call.accessKeyId());
         List<UserTag> inherited = parent.get().getTagsList().stream()
-                .filter(tag -> parent.get().getTransitiveTagsList().contains(tag.getKey())).toList();
-        return session.setUser(parent.get().getUser()).setUserKey(parent.get().getUserKey()).addAllTags(inherited)
+                .filter(tag -> parent.get().getTransitiveTagsList().contains(tag.getKey()))
+                .toList();
+        return session.setUser(parent.get().getUser())
+                .setUserKey(parent.get().getUserKey())
+                .addAllTags(inherited)
                 .addAllTransitiveTags(parent.get().getTransitiveTagsList());
     }
 
@@ -156,16 +178,20 @@ final class Sessions {
         if (!form.text("Policy").isEmpty()) {
             String document = PolicyText.of(form, "Policy");
             if (document.length() > MAX_POLICY_LENGTH) {
-                throw IamError.PACKED_POLICY_TOO_LARGE.failure("Policy is limited to " + MAX_POLICY_LENGTH + " characters, got " + document.length());
+                throw IamError.PACKED_POLICY_TOO_LARGE.failure(
+                        "Policy is limited to " + MAX_POLICY_LENGTH + " characters, got " + document.length());
             }
             session.addPolicies(document);
         }
         List<CallParameters> arns = form.forms("PolicyArns");
-        if (arns.size() > MAX_POLICIES) throw IamError.VALIDATION_ERROR.failure("PolicyArns is limited to " + MAX_POLICIES + " members");
+        if (arns.size() > MAX_POLICIES)
+            throw IamError.VALIDATION_ERROR.failure("PolicyArns is limited to " + MAX_POLICIES + " members");
         for (CallParameters arn : arns) {
             String name = account.stored(new Arns(account).policyName(arn.required("arn")));
-            Optional<Policy> policy = identities.findOrReload("policy/" + name, () -> identities.get().policy(name));
-            if (policy.isEmpty()) throw IamError.NO_SUCH_ENTITY.failure("policy " + arn.required("arn") + " does not exist");
+            Optional<Policy> policy = identities.findOrReload(
+                    "policy/" + name, () -> identities.get().policy(name));
+            if (policy.isEmpty())
+                throw IamError.NO_SUCH_ENTITY.failure("policy " + arn.required("arn") + " does not exist");
             session.addPolicyNames(name);
         }
     }
@@ -176,45 +202,70 @@ final class Sessions {
      * @param role the role whose maximum duration applies; without one the maximum is 12 hours
      */
     int seconds(CallParameters form, Optional<Role> role) {
-        return form.number("DurationSeconds", MIN_SECONDS, role.map(Role::maxSessionSeconds).orElse(MAX_ROLE_SECONDS), DEFAULT_SECONDS);
+        return form.number(
+                "DurationSeconds",
+                MIN_SECONDS,
+                role.map(Role::maxSessionSeconds).orElse(MAX_ROLE_SECONDS),
+                DEFAULT_SECONDS);
     }
 
     void sessionToken(Call call, ResponseDocument response) throws IOException {
         IamSession.Builder session = newSession(call).setName(sessionName(call));
         requireUser(call);
-        respond(response, session, call.form().number("DurationSeconds", MIN_SECONDS, MAX_USER_SECONDS, DEFAULT_USER_SECONDS),
+        respond(
+                response,
+                session,
+                call.form().number("DurationSeconds", MIN_SECONDS, MAX_USER_SECONDS, DEFAULT_USER_SECONDS),
                 Optional.empty());
     }
 
     private static void requireUser(Call call) {
         if (call.sessionToken().isEmpty()) return;
-        throw IamError.ACCESS_DENIED.failure("Cannot call " + call.action() + " with session credentials; sign with a user's access key");
+        throw IamError.ACCESS_DENIED.failure(
+                "Cannot call " + call.action() + " with session credentials; sign with a user's access key");
     }
 
     void federationToken(Call call, ResponseDocument response) throws IOException {
         String name = call.form().name("Name", MAX_FEDERATED_NAME_LENGTH);
-        IamSession.Builder session = newSession(call).setName(name).setFederated(true).addAllTags(IamTags.of(call.form()));
+        IamSession.Builder session =
+                newSession(call).setName(name).setFederated(true).addAllTags(IamTags.of(call.form()));
         requireUser(call);
         limit(session, call.form(), IamAccount.of(call.caller()));
-        respond(response, session, call.form().number("DurationSeconds", MIN_SECONDS, MAX_USER_SECONDS, DEFAULT_USER_SECONDS),
+        respond(
+                response,
+                session,
+                call.form().number("DurationSeconds", MIN_SECONDS, MAX_USER_SECONDS, DEFAULT_USER_SECONDS),
                 Optional.empty());
         String account = call.caller().principal().account();
-        response.open("FederatedUser", user -> user.text("FederatedUserId", account + ":" + name)
-                .text("Arn", "arn:aws:sts::" + account + ":federated-user/" + name));
+        response.open(
+                "FederatedUser",
+                user -> user.text("FederatedUserId", account + ":" + name)
+                        .text("Arn", "arn:aws:sts::" + account + ":federated-user/" + name));
     }
 
-    void respond(ResponseDocument response, IamSession.Builder session, int seconds, Optional<Role> role) throws IOException {
+    void respond(ResponseDocument response, IamSession.Builder session, int seconds, Optional<Role> role)
+            throws IOException {
         long now = clock.instant().getEpochSecond();
         SignedSession signed = identities.sign(session.setIssued(now).setExpires(now + seconds));
         int size = signed.token().length();
         if (size > MAX_TOKEN_LENGTH) {
-            throw IamError.PACKED_POLICY_TOO_LARGE.failure("session policies and tags exceed the combined size limit by " + 100 * (size - MAX_TOKEN_LENGTH) / MAX_TOKEN_LENGTH + " percent");
+            throw IamError.PACKED_POLICY_TOO_LARGE.failure(
+                    "session policies and tags exceed the combined size limit by "
+                            + 100 * (size - MAX_TOKEN_LENGTH) / MAX_TOKEN_LENGTH + " percent");
         }
-        response.open("Credentials", keys -> keys.text("AccessKeyId", signed.key().id()).text("SecretAccessKey", signed.key().secret())
-                .text("SessionToken", signed.token()).time("Expiration", signed.expires()));
-        role.ifPresent(assumed -> response.open("AssumedRoleUser", user -> user.text("AssumedRoleId", assumed.id() + ":" + session.getName())
-                .text("Arn", "arn:aws:sts::" + assumed.accountNumber() + ":assumed-role/" + assumed.shortName() + "/"
-                        + session.getName())));
+        response.open(
+                "Credentials",
+                keys -> keys.text("AccessKeyId", signed.key().id())
+                        .text("SecretAccessKey", signed.key().secret())
+                        .text("SessionToken", signed.token())
+                        .time("Expiration", signed.expires()));
+        role.ifPresent(assumed -> response.open(
+                "AssumedRoleUser",
+                user -> user.text("AssumedRoleId", assumed.id() + ":" + session.getName())
+                        .text(
+                                "Arn",
+                                "arn:aws:sts::" + assumed.accountNumber() + ":assumed-role/" + assumed.shortName() + "/"
+                                        + session.getName())));
         if (session.getPoliciesCount() + session.getPolicyNamesCount() + session.getTagsCount() > 0) {
             response.text("PackedPolicySize", Math.ceilDiv(100 * size, MAX_TOKEN_LENGTH));
         }

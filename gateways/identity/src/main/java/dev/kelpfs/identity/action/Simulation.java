@@ -55,18 +55,21 @@ final class Simulation {
         String arn = call.form().required("PolicySourceArn");
         Identities all = identities.latest();
         Optional<Identity> found = arn.contains(":role/") ? all.roleOf(arn).map(Simulation::ofRole) : all.userOf(arn);
-        Identity identity = found.filter(known -> IamAccount.of(known).separate().equals(account.separate()))
+        Identity identity = found.filter(
+                        known -> IamAccount.of(known).separate().equals(account.separate()))
                 .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("user or role " + arn + " does not exist"));
         respond(call, response, identity);
     }
 
     private static Identity ofRole(Role role) {
-        return Identity.ofRole(role, new Principal(role.arn(), role.id(), List.of(role.arn()), Map.of(), PolicySet.NONE));
+        return Identity.ofRole(
+                role, new Principal(role.arn(), role.id(), List.of(role.arn()), Map.of(), PolicySet.NONE));
     }
 
     /** Simulates the policies passed in the call, independent of any principal. */
     void simulatePolicies(Call call, ResponseDocument response) {
-        if (call.form().texts("PolicyInputList").isEmpty()) throw IamError.VALIDATION_ERROR.failure("PolicyInputList is missing");
+        if (call.form().texts("PolicyInputList").isEmpty())
+            throw IamError.VALIDATION_ERROR.failure("PolicyInputList is missing");
         respond(call, response, Identity.of("nobody", new Identity.Account("nobody", "nobody"), List.of()));
     }
 
@@ -77,7 +80,8 @@ final class Simulation {
         for (int i = 0; i < inputs.size(); i++) {
             policies.add(PolicyText.parsed(inputs.get(i), Policy::ofIdentity).named("PolicyInputList." + (i + 1)));
         }
-        Optional<Policy> resourcePolicy = Optional.of(form.text("ResourcePolicy")).filter(text -> !text.isEmpty())
+        Optional<Policy> resourcePolicy = Optional.of(form.text("ResourcePolicy"))
+                .filter(text -> !text.isEmpty())
                 .map(text -> PolicyText.parsed(text, Policy::parse).named("ResourcePolicy"));
         Map<String, List<String>> keys = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (CallParameters entry : form.forms("ContextEntries")) {
@@ -87,12 +91,16 @@ final class Simulation {
         List<String> resources = form.has("ResourceArns.member.1") ? form.texts("ResourceArns") : List.of("*");
         if (actions.isEmpty()) throw IamError.VALIDATION_ERROR.failure("ActionNames is missing");
         if (actions.size() * resources.size() > MAX_PAIRS) {
-            throw IamError.VALIDATION_ERROR.failure("at most " + MAX_PAIRS + " action/resource pairs are allowed, got " + actions.size() * resources.size());
+            throw IamError.VALIDATION_ERROR.failure("at most " + MAX_PAIRS + " action/resource pairs are allowed, got "
+                    + actions.size() * resources.size());
         }
         Identity simulated = identity.with(policies);
         List<String[]> pairs = new ArrayList<>();
         for (String action : actions) resources.forEach(resource -> pairs.add(new String[] {action, resource}));
-        response.list("EvaluationResults", pairs, (member, pair) -> write(member, evaluate(simulated, resourcePolicy, keys, pair[0], pair[1])))
+        response.list(
+                        "EvaluationResults",
+                        pairs,
+                        (member, pair) -> write(member, evaluate(simulated, resourcePolicy, keys, pair[0], pair[1])))
                 .text("IsTruncated", false);
     }
 
@@ -101,21 +109,30 @@ final class Simulation {
      *
      * @param missing condition keys that the policies reference but the call does not supply
      */
-    private record Result(String action, String resource, String decision, Optional<Reason> reason, Set<String> missing) {}
+    private record Result(
+            String action, String resource, String decision, Optional<Reason> reason, Set<String> missing) {}
 
     private Result evaluate(
-            Identity identity, Optional<Policy> resourcePolicy, Map<String, List<String>> context, String action, String resource) {
+            Identity identity,
+            Optional<Policy> resourcePolicy,
+            Map<String, List<String>> context,
+            String action,
+            String resource) {
         Set<String> missing = new TreeSet<>();
         PolicyRequest request = new PolicyRequest(names(identity.principal()), action, resource, key -> {
-            List<String> values = Optional.ofNullable(context.get(key)).or(() -> callerValues(identity, key)).orElse(List.of());
+            List<String> values = Optional.ofNullable(context.get(key))
+                    .or(() -> callerValues(identity, key))
+                    .orElse(List.of());
             if (values.isEmpty()) missing.add(key);
             return values;
         });
         Optional<Reason> own = identity.explain(request);
         Optional<Reason> bucketReason = resourcePolicy.flatMap(policy -> policy.explain(request));
-        Optional<Reason> denial = own.or(() -> bucketReason).filter(reason -> reason.decision() == Decision.DENY)
+        Optional<Reason> denial = own.or(() -> bucketReason)
+                .filter(reason -> reason.decision() == Decision.DENY)
                 .or(() -> bucketReason.filter(reason -> reason.decision() == Decision.DENY));
-        Optional<Reason> reason = denial.or(() -> own).or(() -> bucketReason).or(() -> byAction(identity, action, resource));
+        Optional<Reason> reason =
+                denial.or(() -> own).or(() -> bucketReason).or(() -> byAction(identity, action, resource));
         String decision = reason.isEmpty() ? "implicitDeny" : denial.isPresent() ? "explicitDeny" : "allowed";
         return new Result(action, resource, decision, reason, missing);
     }
@@ -129,10 +146,12 @@ final class Simulation {
 
     private static Optional<List<String>> callerValues(Identity identity, String key) {
         return switch (key) {
-            case "aws:username" -> identity.principal().isUser() ? Optional.of(List.of(identity.name())) : Optional.empty();
+            case "aws:username" ->
+                identity.principal().isUser() ? Optional.of(List.of(identity.name())) : Optional.empty();
             case "aws:userid" -> Optional.of(List.of(identity.principal().id()));
             case "aws:principalarn" -> Optional.of(List.of(identity.principal().arn()));
-            case "aws:principalaccount" -> Optional.of(List.of(identity.principal().account()));
+            case "aws:principalaccount" ->
+                Optional.of(List.of(identity.principal().account()));
             default -> Optional.ofNullable(identity.principal().keys().get(key));
         };
     }
@@ -144,19 +163,27 @@ final class Simulation {
         String bucket = slash < 0 ? path : path.substring(0, slash);
         Optional<ActionKind> kind = kinds.apply(action.toLowerCase(Locale.ROOT));
         boolean isAllowed = identity.isAdministrator()
-                || (kind.isPresent() && identity.isAllowed(kind.get(), bucket, slash < 0 ? "" : path.substring(slash + 1)));
+                || (kind.isPresent()
+                        && identity.isAllowed(kind.get(), bucket, slash < 0 ? "" : path.substring(slash + 1)));
         return isAllowed ? Optional.of(new Reason(Decision.ALLOW, identity.name(), "actions")) : Optional.empty();
     }
 
     private static void write(ResponseDocument response, Result result) {
-        response.text("EvalActionName", result.action).text("EvalResourceName", result.resource).text("EvalDecision", result.decision)
-                .list("MatchedStatements", result.reason.stream().toList(), (member, reason) -> member
-                        .text("SourcePolicyId", reason.policy() + ", " + reason.statement()).text("SourcePolicyType", type(reason)))
+        response.text("EvalActionName", result.action)
+                .text("EvalResourceName", result.resource)
+                .text("EvalDecision", result.decision)
+                .list(
+                        "MatchedStatements",
+                        result.reason.stream().toList(),
+                        (member, reason) -> member.text("SourcePolicyId", reason.policy() + ", " + reason.statement())
+                                .text("SourcePolicyType", type(reason)))
                 .texts("MissingContextValues", result.missing);
     }
 
     private static String type(Reason reason) {
         if (reason.statement().equals("actions")) return "none";
-        return reason.policy().equals("ResourcePolicy") ? "resource" : reason.policy().startsWith("arn:") ? "aws-managed" : "user-managed";
+        return reason.policy().equals("ResourcePolicy")
+                ? "resource"
+                : reason.policy().startsWith("arn:") ? "aws-managed" : "user-managed";
     }
 }

@@ -4,9 +4,9 @@ import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.Principal;
 import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.ResponseDocument;
+import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.InlinePolicies;
-import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.identity.stored.StoredRecord;
@@ -53,9 +53,13 @@ final class Users {
         List<UserTag> tags = IamTags.of(call.form());
         requireStored(name);
         requireNoAccount(name);
-        IamDetails details = IamDetails.newBuilder().setId(newKeys.id("AIDA")).setPath(call.form().path("Path"))
-                .setCreated(clock.instant().getEpochSecond()).build();
-        StoredRecord<Identity> user = new StoredRecord<>(name, Identity.newBuilder().setName(name).addAllTags(tags).build(), details);
+        IamDetails details = IamDetails.newBuilder()
+                .setId(newKeys.id("AIDA"))
+                .setPath(call.form().path("Path"))
+                .setCreated(clock.instant().getEpochSecond())
+                .build();
+        StoredRecord<Identity> user = new StoredRecord<>(
+                name, Identity.newBuilder().setName(name).addAllTags(tags).build(), details);
         files.change(transaction -> {
             transaction.requireNew(RecordKind.USERS, name);
             transaction.put(RecordKind.USERS, user);
@@ -72,7 +76,8 @@ final class Users {
      */
     void requireStored(String name) {
         if (!identities.isConfigured(files.account().stored(name))) return;
-        throw IamError.UNMODIFIABLE_ENTITY.failure("user " + name + " is defined in the gateway's configuration file; change it there");
+        throw IamError.UNMODIFIABLE_ENTITY.failure(
+                "user " + name + " is defined in the gateway's configuration file; change it there");
     }
 
     /** Rejects a name that is an account number, because a user without an account uses its name as its account ID. */
@@ -88,10 +93,17 @@ final class Users {
             response.open("User", user -> write(user, stored.get(), true));
             return;
         }
-        Principal configured = identities.get().named(files.account().stored(name)).map(dev.kelpfs.identity.Identity::principal)
+        Principal configured = identities
+                .get()
+                .named(files.account().stored(name))
+                .map(dev.kelpfs.identity.Identity::principal)
                 .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("user " + name + " does not exist"));
-        response.open("User", user -> writeName(user.text("Path", "/"), name).text("UserId", configured.id())
-                .text("Arn", configured.arn()).time("CreateDate", Instant.EPOCH));
+        response.open(
+                "User",
+                user -> writeName(user.text("Path", "/"), name)
+                        .text("UserId", configured.id())
+                        .text("Arn", configured.arn())
+                        .time("CreateDate", Instant.EPOCH));
     }
 
     /** Writes the user name, except for the root user, which has no name in AWS either. */
@@ -100,12 +112,16 @@ final class Users {
     }
 
     void write(ResponseDocument response, StoredRecord<Identity> user, boolean includeTags) {
-        String defaultId = user.name().equals(AccountName.ROOT) ? files.account().number() : user.name();
-        String id = user.details().getId().isEmpty() ? defaultId : user.details().getId();
-        writeName(response.text("Path", user.details().getPath()), user.name()).text("UserId", id)
+        String defaultId =
+                user.name().equals(AccountName.ROOT) ? files.account().number() : user.name();
+        String id =
+                user.details().getId().isEmpty() ? defaultId : user.details().getId();
+        writeName(response.text("Path", user.details().getPath()), user.name())
+                .text("UserId", id)
                 .text("Arn", new Arns(files.account()).of(RecordKind.USERS, user))
                 .time("CreateDate", Instant.ofEpochSecond(user.details().getCreated()));
-        if (includeTags && user.record().getTagsCount() > 0) IamTags.write(response, user.record().getTagsList());
+        if (includeTags && user.record().getTagsCount() > 0)
+            IamTags.write(response, user.record().getTagsList());
     }
 
     void list(Call call, ResponseDocument response) throws IOException {
@@ -116,20 +132,27 @@ final class Users {
     /** Changes a user's name or path, and updates all references to it. */
     void update(Call call, ResponseDocument response) throws IOException {
         String name = call.form().name(NAME, MAX_NAME_LENGTH);
-        String newName = call.form().optionalName("NewUserName", MAX_NAME_LENGTH).orElse(name);
+        String newName =
+                call.form().optionalName("NewUserName", MAX_NAME_LENGTH).orElse(name);
         requireStored(name);
         requireStored(newName);
         requireNoAccount(newName);
         files.change(transaction -> {
             StoredRecord<Identity> user = transaction.require(RecordKind.USERS, name);
-            if (call.form().has("NewPath")) user = user.withDetails(details -> details.setPath(call.form().path("NewPath")));
+            if (call.form().has("NewPath"))
+                user = user.withDetails(details -> details.setPath(call.form().path("NewPath")));
             if (!newName.equals(name)) {
                 if (!newName.equalsIgnoreCase(name)) transaction.requireNew(RecordKind.USERS, newName);
                 for (StoredRecord<Group> group : groups(name)) {
                     List<String> members = group.record().getMembersList().stream()
-                            .map(each -> each.equals(name) ? newName : each).toList();
-                    transaction.put(RecordKind.GROUPS, group.with(
-                            group.record().toBuilder().clearMembers().addAllMembers(members).build()));
+                            .map(each -> each.equals(name) ? newName : each)
+                            .toList();
+                    transaction.put(
+                            RecordKind.GROUPS,
+                            group.with(group.record().toBuilder()
+                                    .clearMembers()
+                                    .addAllMembers(members)
+                                    .build()));
                 }
                 var inline = InlinePolicies.OF_USERS.of(transaction, name);
                 if (!inline.isEmpty()) {
@@ -137,7 +160,8 @@ final class Users {
                     InlinePolicies.OF_USERS.put(transaction, newName, inline);
                 }
                 transaction.delete(RecordKind.USERS, name);
-                user = user.named(newName).with(user.record().toBuilder().setName(newName).build());
+                user = user.named(newName)
+                        .with(user.record().toBuilder().setName(newName).build());
             }
             transaction.put(RecordKind.USERS, user);
             return newName;
@@ -194,14 +218,19 @@ final class Users {
         requireStored(name);
         files.change(transaction -> {
             StoredRecord<Identity> user = transaction.require(RecordKind.USERS, name);
-            transaction.put(RecordKind.USERS, user.with(
-                    user.record().toBuilder().clearTags().addAllTags(change.apply(user.record().getTagsList())).build()));
+            transaction.put(
+                    RecordKind.USERS,
+                    user.with(user.record().toBuilder()
+                            .clearTags()
+                            .addAllTags(change.apply(user.record().getTagsList()))
+                            .build()));
             return name;
         });
     }
 
     void tags(Call call, ResponseDocument response) throws IOException {
-        IamTags.write(response, files.require(RecordKind.USERS, name(call)).record().getTagsList());
+        IamTags.write(
+                response, files.require(RecordKind.USERS, name(call)).record().getTagsList());
         response.text("IsTruncated", false);
     }
 }

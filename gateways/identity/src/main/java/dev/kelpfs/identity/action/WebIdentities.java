@@ -51,25 +51,33 @@ final class WebIdentities {
         MemoryReads.requireBlockingAllowed();
         CallParameters form = call.form();
         Claims claims = claims(form.required("WebIdentityToken"));
-        IamSession.Builder session = IamSession.newBuilder().setProvider(providers.arn(claims.provider().name()))
+        IamSession.Builder session = IamSession.newBuilder()
+                .setProvider(providers.arn(claims.provider().name()))
                 .setName(form.optionalName("RoleSessionName", MAX_NAME_LENGTH).orElseGet(() -> name(claims.subject())))
-                .addAllTags(tags(claims)).addAllTransitiveTags(transitive(claims));
+                .addAllTags(tags(claims))
+                .addAllTransitiveTags(transitive(claims));
         Map<String, List<String>> keys = keys(claims);
         keys.forEach((key, values) -> {
             if (key.endsWith(":sub") || key.endsWith(":aud")) session.putClaims(key, values.getFirst());
         });
         session.getTagsList().forEach(tag -> {
-            keys.computeIfAbsent("aws:requesttag/" + tag.getKey().toLowerCase(Locale.ROOT), _ -> new ArrayList<>()).add(tag.getValue());
+            keys.computeIfAbsent("aws:requesttag/" + tag.getKey().toLowerCase(Locale.ROOT), _ -> new ArrayList<>())
+                    .add(tag.getValue());
             keys.computeIfAbsent("aws:tagkeys", _ -> new ArrayList<>()).add(tag.getKey());
         });
-        Optional<Role> role = form.text("RoleArn").isEmpty() ? Optional.empty()
+        Optional<Role> role = form.text("RoleArn").isEmpty()
+                ? Optional.empty()
                 : Optional.of(requireTrustingRole(call, claims, keys, session.getTagsCount() > 0));
         sessions.limit(session, form, role.map(IamAccount::of).orElse(IamAccount.COMMON));
-        if (role.isPresent()) session.setRole(role.get().name()).setRoleId(role.get().id());
+        if (role.isPresent())
+            session.setRole(role.get().name()).setRoleId(role.get().id());
         else session.addAllGrantedPolicyNames(granted(claims));
         sessions.respond(response, session, sessions.seconds(form, role), role);
-        response.text("SubjectFromWebIdentityToken", claims.subject()).text("Provider", claims.provider().issuer())
-                .textIfAny("Audience", claims.audience().isEmpty() ? "" : claims.audience().getFirst());
+        response.text("SubjectFromWebIdentityToken", claims.subject())
+                .text("Provider", claims.provider().issuer())
+                .textIfAny(
+                        "Audience",
+                        claims.audience().isEmpty() ? "" : claims.audience().getFirst());
     }
 
     private Claims claims(String token) throws IOException {
@@ -123,8 +131,10 @@ final class WebIdentities {
         if (tagClaim(claims).get("principal_tags") instanceof Map<?, ?> all) {
             all.forEach((key, value) -> {
                 Collection<?> values = value instanceof Collection<?> several ? several : List.of(value);
-                values.forEach(each -> tags.add(
-                        UserTag.newBuilder().setKey(String.valueOf(key)).setValue(String.valueOf(each)).build()));
+                values.forEach(each -> tags.add(UserTag.newBuilder()
+                        .setKey(String.valueOf(key))
+                        .setValue(String.valueOf(each))
+                        .build()));
             });
         }
         return IamTags.with(List.of(), tags);
@@ -132,37 +142,54 @@ final class WebIdentities {
 
     private static List<String> transitive(Claims claims) {
         return tagClaim(claims).get("transitive_tag_keys") instanceof Collection<?> keys
-                ? keys.stream().map(String::valueOf).toList() : List.of();
+                ? keys.stream().map(String::valueOf).toList()
+                : List.of();
     }
 
     /** Returns the requested role if it trusts the token's subject. */
     private Role requireTrustingRole(Call call, Claims claims, Map<String, List<String>> keys, boolean hasTags) {
         String arn = providers.arn(claims.provider().name());
-        List<String> names = List.of(arn, arn.replace("::" + Principal.DEFAULT_ACCOUNT + ":", ":::"), claims.provider().issuer(),
+        List<String> names = List.of(
+                arn,
+                arn.replace("::" + Principal.DEFAULT_ACCOUNT + ":", ":::"),
+                claims.provider().issuer(),
                 claims.provider().name());
         List<String> actions = hasTags ? List.of(ACTION, "sts:TagSession") : List.of(ACTION);
-        return sessions.role(call.form().text("RoleArn")).filter(role -> actions.stream().allMatch(action -> {
-            PolicyRequest request = new PolicyRequest(
-                    names, action, role.arn(), key -> Optional.ofNullable(keys.get(key))
-                    .or(() -> role.tagValue(key).map(List::of)).orElseGet(() -> call.values(key)));
-            // Without client IDs, the token could have been issued to any application, and therefore to anyone.
-            Policy trust = claims.provider().clients().isEmpty() ? role.trust().onlyWithConditionOn(keys.keySet()) : role.trust();
-            return trust.decide(request) == Decision.ALLOW;
-        })).orElseThrow(() -> IamError.ACCESS_DENIED.failure("Not authorized to perform " + ACTION));
+        return sessions.role(call.form().text("RoleArn"))
+                .filter(role -> actions.stream().allMatch(action -> {
+                    PolicyRequest request = new PolicyRequest(
+                            names,
+                            action,
+                            role.arn(),
+                            key -> Optional.ofNullable(keys.get(key))
+                                    .or(() -> role.tagValue(key).map(List::of))
+                                    .orElseGet(() -> call.values(key)));
+                    // Without client IDs, the token could have been issued to any application, and therefore to anyone.
+                    Policy trust = claims.provider().clients().isEmpty()
+                            ? role.trust().onlyWithConditionOn(keys.keySet())
+                            : role.trust();
+                    return trust.decide(request) == Decision.ALLOW;
+                }))
+                .orElseThrow(() -> IamError.ACCESS_DENIED.failure("Not authorized to perform " + ACTION));
     }
 
     /** Returns the policy names in the token, if the provider was registered with a policy claim. */
     private List<String> granted(Claims claims) throws IOException {
-        Optional<StoredRecord<IamProvider>> provider = providers.find(claims.provider().issuer());
+        Optional<StoredRecord<IamProvider>> provider =
+                providers.find(claims.provider().issuer());
         Optional<String> claim = provider.flatMap(found -> Providers.tag(found, Providers.POLICY_TAG));
         if (claim.isEmpty()) {
-            throw IamError.VALIDATION_ERROR.failure("RoleArn is missing; to omit it, tag the provider with " + Providers.POLICY_TAG + ", set to the name of the claim that lists the policies");
+            throw IamError.VALIDATION_ERROR.failure("RoleArn is missing; to omit it, tag the provider with "
+                    + Providers.POLICY_TAG + ", set to the name of the claim that lists the policies");
         }
         if (claims.provider().clients().isEmpty()) {
-            throw IamError.ACCESS_DENIED.failure("the provider has no client IDs, so its tokens can only be used to assume roles");
+            throw IamError.ACCESS_DENIED.failure(
+                    "the provider has no client IDs, so its tokens can only be used to assume roles");
         }
-        List<String> names = claims.texts(claim.get()).stream().flatMap(text -> List.of(text.split(",")).stream())
-                .map(String::strip).toList();
+        List<String> names = claims.texts(claim.get()).stream()
+                .flatMap(text -> List.of(text.split(",")).stream())
+                .map(String::strip)
+                .toList();
         if (!names.isEmpty()) return names;
         throw IamError.ACCESS_DENIED.failure("the token has no " + claim.get() + " claim with policy names");
     }

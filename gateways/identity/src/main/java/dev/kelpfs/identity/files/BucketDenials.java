@@ -78,9 +78,12 @@ final class BucketDenials {
             ByteString text = bucket.getExtendedOrDefault(ATTRIBUTE, ByteString.EMPTY);
             String owner = bucket.getExtendedOrDefault(OWNER, ByteString.EMPTY).toStringUtf8();
             if (text.isEmpty()) return new CacheEntry(PolicySet.NONE, owner, expiresAt);
-            Policy denials = Policy.stored(text.toStringUtf8(),
-                    problem -> LOG.debug("cannot parse the bucket policy of {}: {}", path, problem)).onlyDenials();
-            return new CacheEntry(denials.isEmpty() ? PolicySet.NONE : new PolicySet(List.of(denials)), owner, expiresAt);
+            Policy denials = Policy.stored(
+                            text.toStringUtf8(),
+                            problem -> LOG.debug("cannot parse the bucket policy of {}: {}", path, problem))
+                    .onlyDenials();
+            return new CacheEntry(
+                    denials.isEmpty() ? PolicySet.NONE : new PolicySet(List.of(denials)), owner, expiresAt);
         } catch (IOException unreachable) {
             throw new UncheckedIOException(unreachable);
         }

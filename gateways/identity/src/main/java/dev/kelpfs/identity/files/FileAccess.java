@@ -51,7 +51,13 @@ public final class FileAccess {
     }
 
     /** An operation on a file or directory. */
-    public enum Use { READ, LIST, WRITE, MAKE_DIRECTORY, DELETE }
+    public enum Use {
+        READ,
+        LIST,
+        WRITE,
+        MAKE_DIRECTORY,
+        DELETE
+    }
 
     /**
      * The caller and its request context.
@@ -63,7 +69,11 @@ public final class FileAccess {
      * @param header looks up a request header; empty if absent
      */
     public record Caller(
-            Identity identity, boolean isAnonymous, String address, boolean isSecure, Function<String, Optional<String>> header) {}
+            Identity identity,
+            boolean isAnonymous,
+            String address,
+            boolean isSecure,
+            Function<String, Optional<String>> header) {}
 
     /** Returns whether the caller may perform the operation on a single file or directory. */
     public boolean allows(Caller caller, Use use, EntryPath path) {
@@ -72,11 +82,16 @@ public final class FileAccess {
         if (isForeign(caller, action)) return false;
         if (action.isInUploads()) return caller.identity.isAllowed(ActionKind.ADMIN, action.bucket(), "");
         PolicyRequest request = new PolicyRequest(
-                List.of(), action.policyAction(), "arn:aws:s3:::" + action.resource(), key -> values(caller, action, path, key));
-        if (!action.bucket().isEmpty() && isDenied(caller, files.buckets().child(action.bucket()), request)) return false;
+                List.of(),
+                action.policyAction(),
+                "arn:aws:s3:::" + action.resource(),
+                key -> values(caller, action, path, key));
+        if (!action.bucket().isEmpty() && isDenied(caller, files.buckets().child(action.bucket()), request))
+            return false;
         Decision decision = caller.identity.decide(request);
         return decision == Decision.ALLOW
-                || (decision == Decision.NONE && caller.identity.isWithinLimits(request)
+                || (decision == Decision.NONE
+                        && caller.identity.isWithinLimits(request)
                         && caller.identity.isAllowed(action.kind(), action.bucket(), action.key()));
     }
 
@@ -86,12 +101,17 @@ public final class FileAccess {
      */
     private boolean isForeign(Caller caller, FileAction action) {
         if (action.bucket().isEmpty()) return caller.identity.account().isSeparate();
-        return identities.get().isCrossAccount(caller.identity, denials.owner(files.buckets().child(action.bucket())));
+        return identities
+                .get()
+                .isCrossAccount(caller.identity, denials.owner(files.buckets().child(action.bucket())));
     }
 
     private boolean isDenied(Caller caller, EntryPath bucket, PolicyRequest request) {
-        return !denials.of(bucket).isEmpty() && denials.of(bucket).decide(
-                request.withPrincipals(identities.get().principals(caller.identity, caller.isAnonymous))) == Decision.DENY;
+        return !denials.of(bucket).isEmpty()
+                && denials.of(bucket)
+                                .decide(request.withPrincipals(
+                                        identities.get().principals(caller.identity, caller.isAnonymous)))
+                        == Decision.DENY;
     }
 
     private List<String> values(Caller caller, FileAction action, EntryPath path, String key) {
@@ -101,7 +121,8 @@ public final class FileAccess {
             case "aws:securetransport" -> List.of(Boolean.toString(caller.isSecure));
             case "aws:currenttime" -> List.of(clock.instant().toString());
             case "aws:epochtime" -> List.of(Long.toString(clock.instant().getEpochSecond()));
-            case "aws:useragent" -> caller.header.apply("user-agent").map(List::of).orElse(List.of());
+            case "aws:useragent" ->
+                caller.header.apply("user-agent").map(List::of).orElse(List.of());
             case "aws:referer" -> caller.header.apply("referer").map(List::of).orElse(List.of());
             case "s3:prefix" -> action.isListing() ? List.of(action.key()) : List.of();
             default -> List.of();
@@ -112,8 +133,11 @@ public final class FileAccess {
     private List<String> tag(EntryPath path, String name) {
         try {
             return files.find(path).map(Entry::getExtendedMap).orElse(Map.of()).entrySet().stream()
-                    .filter(attribute -> attribute.getKey().toLowerCase(Locale.ROOT).equals(TAG.toLowerCase(Locale.ROOT) + name))
-                    .map(Map.Entry::getValue).map(ByteString::toStringUtf8).toList();
+                    .filter(attribute ->
+                            attribute.getKey().toLowerCase(Locale.ROOT).equals(TAG.toLowerCase(Locale.ROOT) + name))
+                    .map(Map.Entry::getValue)
+                    .map(ByteString::toStringUtf8)
+                    .toList();
         } catch (IOException unreachable) {
             throw new UncheckedIOException(unreachable);
         }
@@ -142,7 +166,9 @@ public final class FileAccess {
      * buckets.
      */
     public boolean isVisible(Caller caller, EntryPath path) {
-        return path.equals(files.buckets()) || files.buckets().isBelow(path) || allows(caller, Use.LIST, path)
+        return path.equals(files.buckets())
+                || files.buckets().isBelow(path)
+                || allows(caller, Use.LIST, path)
                 || allows(caller, Use.READ, path);
     }
 }

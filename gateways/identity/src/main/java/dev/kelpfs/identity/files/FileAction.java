@@ -23,7 +23,8 @@ record FileAction(ActionKind kind, String policyAction, String bucket, String ke
 
     static FileAction of(Use use, EntryPath path, EntryPath buckets) {
         if (!path.isBelow(buckets)) return new FileAction(kind(use), action(use, false), "", "", path.toString());
-        String inside = path.toString().substring(buckets.isRoot() ? 1 : buckets.toString().length() + 1);
+        String inside = path.toString()
+                .substring(buckets.isRoot() ? 1 : buckets.toString().length() + 1);
         int slash = inside.indexOf('/');
         if (slash < 0) return ofBucket(use, inside);
         String bucket = inside.substring(0, slash);
@@ -31,7 +32,11 @@ record FileAction(ActionKind kind, String policyAction, String bucket, String ke
         int versions = (name + "/").indexOf(VERSIONS + "/");
         String object = versions > 0 ? name.substring(0, versions) : name;
         boolean isListing = use == Use.LIST;
-        return new FileAction(kind(use), action(use, versions > 0), bucket, isListing ? object + "/" : object,
+        return new FileAction(
+                kind(use),
+                action(use, versions > 0),
+                bucket,
+                isListing ? object + "/" : object,
                 isListing ? bucket : bucket + "/" + object);
     }
 

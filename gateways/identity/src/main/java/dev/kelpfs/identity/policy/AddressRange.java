@@ -44,7 +44,8 @@ final class AddressRange {
         boolean isVersion4 = range.indexOf(':') < 0;
         int bits = slash < 0 ? MAX_BITS : bits(range.substring(slash + 1));
         if (!isValid(range)) return false;
-        return bits >= (isVersion4 ? 8 : 32) || (!isVersion4 && bits >= 7 && contains("fc00::/7", range.substring(0, slash)));
+        return bits >= (isVersion4 ? 8 : 32)
+                || (!isVersion4 && bits >= 7 && contains("fc00::/7", range.substring(0, slash)));
     }
 
     private static int bits(String text) {

@@ -40,14 +40,18 @@ final class JsonValues {
                 case STRING_VALUE -> texts.add(each.getStringValue());
                 case BOOL_VALUE -> texts.add(Boolean.toString(each.getBoolValue()));
                 case NUMBER_VALUE -> texts.add(number(each.getNumberValue()));
-                default -> throw new IllegalArgumentException("expected a string or a list of strings, got " + each.getKindCase());
+                default ->
+                    throw new IllegalArgumentException(
+                            "expected a string or a list of strings, got " + each.getKindCase());
             }
         }
         return texts;
     }
 
     private static String number(double value) {
-        return value == Math.rint(value) && Math.abs(value) < 1e15 ? Long.toString((long) value) : Double.toString(value);
+        return value == Math.rint(value) && Math.abs(value) < 1e15
+                ? Long.toString((long) value)
+                : Double.toString(value);
     }
 
     /**
@@ -56,7 +60,9 @@ final class JsonValues {
      * @param unknown called for each unexpected member
      */
     static boolean hasOnly(Struct object, Set<String> members, Consumer<String> unknown) {
-        List<String> others = object.getFieldsMap().keySet().stream().filter(name -> !members.contains(name)).toList();
+        List<String> others = object.getFieldsMap().keySet().stream()
+                .filter(name -> !members.contains(name))
+                .toList();
         others.forEach(name -> unknown.accept("unexpected policy element " + name));
         return others.isEmpty();
     }

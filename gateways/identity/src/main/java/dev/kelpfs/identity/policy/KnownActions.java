@@ -25,11 +25,13 @@ public record KnownActions(Set<String> bucketActions, Set<String> objectActions)
     void require(String action, Statement statement, String bucket) {
         boolean isBucketAction = matchesAny(action, bucketActions);
         boolean isObjectAction = matchesAny(action, objectActions);
-        if (!isBucketAction && !isObjectAction) throw new IllegalArgumentException("Policy has invalid action: " + action);
+        if (!isBucketAction && !isObjectAction)
+            throw new IllegalArgumentException("Policy has invalid action: " + action);
         if (statement.actions().isExcluded() || statement.resources().isExcluded()) return;
         for (String pattern : statement.resources().patterns()) {
             if (isBucketAction && Wildcards.matches(pattern, bucket)) return;
-            if (isObjectAction && (pattern.startsWith(bucket + "/") || Wildcards.matches(pattern, bucket + "/"))) return;
+            if (isObjectAction && (pattern.startsWith(bucket + "/") || Wildcards.matches(pattern, bucket + "/")))
+                return;
         }
         throw new IllegalArgumentException("Action does not apply to any resource(s) in statement: " + action);
     }

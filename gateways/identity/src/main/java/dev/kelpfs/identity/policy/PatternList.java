@@ -80,6 +80,10 @@ final class PatternList {
     }
 
     PatternList inLowerCase() {
-        return new PatternList(patterns.stream().map(pattern -> pattern.toLowerCase(Locale.ROOT)).toList(), isExcluded);
+        return new PatternList(
+                patterns.stream()
+                        .map(pattern -> pattern.toLowerCase(Locale.ROOT))
+                        .toList(),
+                isExcluded);
     }
 }

@@ -18,8 +18,8 @@ public final class Policy {
     private static final Set<String> MEMBERS = Set.of("Version", "Id", "Statement");
 
     /** Denies everything. Substituted for a document that cannot be parsed, since it may contain Deny statements. */
-    public static final Policy DENY_ALL = ofIdentity(
-            "{\"Statement\": {\"Effect\": \"Deny\", \"Action\": \"*\", \"Resource\": \"*\"}}");
+    public static final Policy DENY_ALL =
+            ofIdentity("{\"Statement\": {\"Effect\": \"Deny\", \"Action\": \"*\", \"Resource\": \"*\"}}");
 
     private final String name;
     private final List<Statement> statements;
@@ -57,7 +57,11 @@ public final class Policy {
     }
 
     /** The policy type, which determines the elements its statements may have. */
-    enum Kind { RESOURCE, IDENTITY, TRUST }
+    enum Kind {
+        RESOURCE,
+        IDENTITY,
+        TRUST
+    }
 
     /** The result of evaluating a policy for a request. */
     public enum Decision {
@@ -139,33 +143,42 @@ public final class Policy {
     private static Policy read(String json, Kind kind, Consumer<String> unknown) {
         Struct document = JsonValues.parse(json);
         boolean isKnown = JsonValues.hasOnly(document, MEMBERS, unknown);
-        String version = document.getFieldsOrDefault("Version", Value.getDefaultInstance()).getStringValue();
-        if (!VERSIONS.contains(version)) throw new IllegalArgumentException("Version must be 2012-10-17, got \"" + version + "\"");
+        String version = document.getFieldsOrDefault("Version", Value.getDefaultInstance())
+                .getStringValue();
+        if (!VERSIONS.contains(version))
+            throw new IllegalArgumentException("Version must be 2012-10-17, got \"" + version + "\"");
         Value statements = document.getFieldsMap().get("Statement");
         if (statements == null) throw new IllegalArgumentException("Statement is missing");
         List<Value> all = JsonValues.list(statements);
         if (all.isEmpty()) throw new IllegalArgumentException("Statement is empty");
         List<Statement> read = new ArrayList<>();
-        for (int i = 0; i < all.size(); i++) Statement.of(all.get(i), i + 1, kind, unknown).ifPresent(read::add);
+        for (int i = 0; i < all.size(); i++)
+            Statement.of(all.get(i), i + 1, kind, unknown).ifPresent(read::add);
         Policy policy = new Policy("", read);
         return isKnown ? policy : policy.onlyDenials();
     }
 
     /** Returns a copy of this policy without its Allow statements. */
     public Policy onlyDenials() {
-        return new Policy(name, statements.stream().filter(statement -> !statement.allows()).toList());
+        return new Policy(
+                name,
+                statements.stream().filter(statement -> !statement.allows()).toList());
     }
 
     /** Returns the statement that decides a request, preferring Deny statements, or empty if none applies. */
     public Optional<Reason> explain(PolicyRequest request) {
-        return statements.stream().filter(statement -> statement.appliesTo(request)).min(Comparator.comparing(Statement::allows))
-                .map(statement -> new Reason(statement.allows() ? Decision.ALLOW : Decision.DENY, name, statement.name()));
+        return statements.stream()
+                .filter(statement -> statement.appliesTo(request))
+                .min(Comparator.comparing(Statement::allows))
+                .map(statement ->
+                        new Reason(statement.allows() ? Decision.ALLOW : Decision.DENY, name, statement.name()));
     }
 
     /** Returns whether any statement allows the action on some resource, ignoring conditions and Deny statements. */
     public boolean allowsOnAnyResource(String action) {
         String name = action.toLowerCase(Locale.ROOT);
-        return statements.stream().anyMatch(statement -> statement.allows() && statement.actions().contains(name));
+        return statements.stream()
+                .anyMatch(statement -> statement.allows() && statement.actions().contains(name));
     }
 
     public Decision decide(PolicyRequest request) {
@@ -184,8 +197,14 @@ public final class Policy {
      * @param keys lowercase condition keys
      */
     public Policy onlyWithConditionOn(Set<String> keys) {
-        return new Policy(name, statements.stream().filter(statement -> !statement.allows()
-                || statement.conditions().stream().map(Condition::key).anyMatch(keys::contains)).toList());
+        return new Policy(
+                name,
+                statements.stream()
+                        .filter(statement -> !statement.allows()
+                                || statement.conditions().stream()
+                                        .map(Condition::key)
+                                        .anyMatch(keys::contains))
+                        .toList());
     }
 
     /** Returns whether the policy allows anything to everyone without a condition that restricts the callers. */
@@ -195,7 +214,10 @@ public final class Policy {
 
     /** Returns the lowercase keys of all conditions. */
     public Set<String> conditionKeys() {
-        return statements.stream().flatMap(statement -> statement.conditions().stream()).map(Condition::key).collect(Collectors.toSet());
+        return statements.stream()
+                .flatMap(statement -> statement.conditions().stream())
+                .map(Condition::key)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -217,7 +239,8 @@ public final class Policy {
             for (String pattern : statement.resources().patterns()) {
                 // A pattern may also match other resources, because the policy is only evaluated for this one.
                 boolean isInside = pattern.startsWith(resource + "/")
-                        || Wildcards.matches(pattern, resource) || Wildcards.matches(pattern, resource + "/");
+                        || Wildcards.matches(pattern, resource)
+                        || Wildcards.matches(pattern, resource + "/");
                 if (!isInside) throw new IllegalArgumentException("resource " + pattern + " is not in " + resource);
             }
         }
@@ -233,10 +256,13 @@ public final class Policy {
         for (Statement statement : statements) {
             for (Condition condition : statement.conditions()) {
                 if (!condition.isKnown()) {
-                    throw new IllegalArgumentException("the condition on " + condition.key() + " has an unknown operator");
+                    throw new IllegalArgumentException(
+                            "the condition on " + condition.key() + " has an unknown operator");
                 }
                 if (!condition.hasValidValues()) {
-                    throw new IllegalArgumentException("the condition on " + condition.key() + " has a value that is invalid for its operator: " + String.join(", ", condition.values()));
+                    throw new IllegalArgumentException(
+                            "the condition on " + condition.key() + " has a value that is invalid for its operator: "
+                                    + String.join(", ", condition.values()));
                 }
             }
         }
@@ -257,6 +283,8 @@ public final class Policy {
 
     /** Returns all principals named in the policy. */
     public Set<String> principals() {
-        return statements.stream().flatMap(statement -> statement.principals().patterns().stream()).collect(Collectors.toSet());
+        return statements.stream()
+                .flatMap(statement -> statement.principals().patterns().stream())
+                .collect(Collectors.toSet());
     }
 }

@@ -13,7 +13,8 @@ import java.util.function.Function;
  * @param resource the bucket or object ARN
  * @param keys returns the values of a lowercase condition key, or an empty list if the request lacks it
  */
-public record PolicyRequest(List<String> principals, String action, String resource, Function<String, List<String>> keys) {
+public record PolicyRequest(
+        List<String> principals, String action, String resource, Function<String, List<String>> keys) {
     public PolicyRequest {
         principals = List.copyOf(principals);
         action = action.toLowerCase(Locale.ROOT);

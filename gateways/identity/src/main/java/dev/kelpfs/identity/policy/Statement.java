@@ -19,14 +19,28 @@ import java.util.function.Consumer;
  * @param actions the actions, lowercased because they are case-insensitive
  */
 record Statement(
-        int number, String sid, boolean allows, PatternList principals, PatternList actions, PatternList resources, List<Condition> conditions) {
+        int number,
+        String sid,
+        boolean allows,
+        PatternList principals,
+        PatternList actions,
+        PatternList resources,
+        List<Condition> conditions) {
     Statement {
         conditions = List.copyOf(conditions);
     }
 
     private static final PatternList EVERYTHING = new PatternList(List.of("*"), false);
     private static final Set<String> MEMBERS = Set.of(
-            "Sid", "Effect", "Principal", "NotPrincipal", "Action", "NotAction", "Resource", "NotResource", "Condition");
+            "Sid",
+            "Effect",
+            "Principal",
+            "NotPrincipal",
+            "Action",
+            "NotAction",
+            "Resource",
+            "NotResource",
+            "Condition");
 
     /**
      * Parses a statement. Returns empty for an Allow statement with an unknown element.
@@ -42,22 +56,29 @@ record Statement(
         Struct fields = value.getStructValue();
         // Ignoring a misspelled condition would make the statement apply to everyone.
         boolean isKnown = JsonValues.hasOnly(fields, MEMBERS, unknown);
-        String effect = fields.getFieldsOrDefault("Effect", Value.getDefaultInstance()).getStringValue();
+        String effect =
+                fields.getFieldsOrDefault("Effect", Value.getDefaultInstance()).getStringValue();
         if (!effect.equals("Allow") && !effect.equals("Deny")) {
             throw new IllegalArgumentException("Effect must be Allow or Deny, got \"" + effect + "\"");
         }
         if (kind == Policy.Kind.IDENTITY && (has(fields, "Principal") || has(fields, "NotPrincipal"))) {
-            throw new IllegalArgumentException("an identity policy must not have a Principal; it applies to the identities it is attached to");
+            throw new IllegalArgumentException(
+                    "an identity policy must not have a Principal; it applies to the identities it is attached to");
         }
         if (kind == Policy.Kind.TRUST && (has(fields, "Resource") || has(fields, "NotResource"))) {
             throw new IllegalArgumentException("a trust policy must not have a Resource; it applies to its own role");
         }
-        String sid = fields.getFieldsOrDefault("Sid", Value.getDefaultInstance()).getStringValue();
+        String sid =
+                fields.getFieldsOrDefault("Sid", Value.getDefaultInstance()).getStringValue();
         Statement statement = new Statement(
-                number, sid, effect.equals("Allow"),
+                number,
+                sid,
+                effect.equals("Allow"),
                 kind == Policy.Kind.IDENTITY ? EVERYTHING : names(fields, "Principal"),
-                names(fields, "Action").inLowerCase(), kind == Policy.Kind.TRUST ? EVERYTHING : names(fields, "Resource"),
-                conditions(fields.getFieldsOrDefault("Condition", Value.getDefaultInstance()).getStructValue()));
+                names(fields, "Action").inLowerCase(),
+                kind == Policy.Kind.TRUST ? EVERYTHING : names(fields, "Resource"),
+                conditions(fields.getFieldsOrDefault("Condition", Value.getDefaultInstance())
+                        .getStructValue()));
         return isKnown || !statement.allows() ? Optional.of(statement) : Optional.empty();
     }
 
@@ -67,17 +88,22 @@ record Statement(
     }
 
     private static boolean has(Struct fields, String name) {
-        return !fields.getFieldsOrDefault(name, Value.newBuilder().setNullValue(NullValue.NULL_VALUE).build()).hasNullValue();
+        return !fields.getFieldsOrDefault(
+                        name,
+                        Value.newBuilder().setNullValue(NullValue.NULL_VALUE).build())
+                .hasNullValue();
     }
 
     private static PatternList names(Struct fields, String name) {
         Value plain = fields.getFieldsMap().get(name);
         Value excluded = fields.getFieldsMap().get("Not" + name);
-        if ((plain == null) == (excluded == null)) throw new IllegalArgumentException("a statement must have exactly one of " + name + " and Not" + name);
+        if ((plain == null) == (excluded == null))
+            throw new IllegalArgumentException("a statement must have exactly one of " + name + " and Not" + name);
         Value given = plain == null ? excluded : plain;
         List<String> patterns = new ArrayList<>();
         // Principals may be grouped by kind: {"AWS": [...], "CanonicalUser": [...]}.
-        if (given.hasStructValue()) given.getStructValue().getFieldsMap().values().forEach(kind -> patterns.addAll(JsonValues.texts(kind)));
+        if (given.hasStructValue())
+            given.getStructValue().getFieldsMap().values().forEach(kind -> patterns.addAll(JsonValues.texts(kind)));
         else patterns.addAll(JsonValues.texts(given));
         if (patterns.isEmpty()) throw new IllegalArgumentException(name + " must not be empty");
         return new PatternList(patterns, plain == null);
@@ -89,8 +115,11 @@ record Statement(
             if (!operator.getValue().hasStructValue()) {
                 throw new IllegalArgumentException("condition " + operator.getKey() + " has no keys");
             }
-            operator.getValue().getStructValue().getFieldsMap().forEach(
-                    (key, values) -> conditions.add(Condition.of(operator.getKey(), key, JsonValues.texts(values))));
+            operator.getValue()
+                    .getStructValue()
+                    .getFieldsMap()
+                    .forEach((key, values) ->
+                            conditions.add(Condition.of(operator.getKey(), key, JsonValues.texts(values))));
         }
         return conditions;
     }
@@ -115,7 +144,8 @@ record Statement(
      * but a few.
      */
     boolean isPublic() {
-        return allows && (principals.isExcluded() || principals.patterns().contains("*"))
+        return allows
+                && (principals.isExcluded() || principals.patterns().contains("*"))
                 && conditions.stream().noneMatch(Condition::restrictsCallers);
     }
 }

@@ -37,6 +37,8 @@ final class Variables {
         String[] parts = variable.split(",", 2);
         List<String> given = request.keys().apply(parts[0].strip().toLowerCase(Locale.ROOT));
         if (given.size() == 1) return Optional.of(given.getFirst());
-        return parts.length == 1 ? Optional.empty() : Optional.of(parts[1].strip().replaceAll("^'|'$", ""));
+        return parts.length == 1
+                ? Optional.empty()
+                : Optional.of(parts[1].strip().replaceAll("^'|'$", ""));
     }
 }

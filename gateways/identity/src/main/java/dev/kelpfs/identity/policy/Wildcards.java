@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 public final class Wildcards {
     /** Placeholders for a literal asterisk and question mark. These code points do not occur in text. */
     private static final char STAR = '\uFDD0';
+
     private static final char MARK = '\uFDD1';
     /** Number of parts in an ARN. Only the last, the resource, can contain colons. */
     private static final int ARN_PARTS = 6;
@@ -30,7 +31,9 @@ public final class Wildcards {
     static boolean matchesArn(String pattern, String arn) {
         String[] patternParts = pattern.split(":", ARN_PARTS);
         String[] arnParts = arn.split(":", patternParts.length);
-        return patternParts.length == arnParts.length && IntStream.range(0, patternParts.length).allMatch(part -> matches(patternParts[part], arnParts[part]));
+        return patternParts.length == arnParts.length
+                && IntStream.range(0, patternParts.length)
+                        .allMatch(part -> matches(patternParts[part], arnParts[part]));
     }
 
     public static boolean matches(String pattern, String text) {

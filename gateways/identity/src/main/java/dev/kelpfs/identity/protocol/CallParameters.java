@@ -21,7 +21,8 @@ public record CallParameters(Map<String, String> parameters) {
 
     public CallParameters {
         if (parameters.size() > MAX_PARAMETERS) {
-            throw IamError.VALIDATION_ERROR.failure("a call can have at most " + MAX_PARAMETERS + " parameters, got " + parameters.size());
+            throw IamError.VALIDATION_ERROR.failure(
+                    "a call can have at most " + MAX_PARAMETERS + " parameters, got " + parameters.size());
         }
         parameters = Map.copyOf(parameters);
     }
@@ -55,15 +56,16 @@ public record CallParameters(Map<String, String> parameters) {
         // These names are used as file names for the records.
         boolean isValid = value.length() <= maxLength && NAME.matcher(value).matches() && !value.startsWith(".");
         if (isValid) return value;
-        throw IamError.VALIDATION_ERROR.failure(parameter + " must consist of 1 to " + maxLength + " letters, digits or _+=,.@- characters and must not start with a dot, got \"" + value + "\"");
+        throw IamError.VALIDATION_ERROR.failure(parameter + " must consist of 1 to " + maxLength
+                + " letters, digits or _+=,.@- characters and must not start with a dot, got \"" + value + "\"");
     }
 
     /** Returns a validated path, defaulting to {@code /}. */
     public String path(String parameter) {
         String path = has(parameter) ? text(parameter) : "/";
         if (PATH.matcher(path).matches() && path.length() <= MAX_PATH_LENGTH) return path;
-        throw IamError.VALIDATION_ERROR.failure(parameter + " must begin and end with a slash and have at most " + MAX_PATH_LENGTH
-                + " characters, got \"" + path + "\"");
+        throw IamError.VALIDATION_ERROR.failure(parameter + " must begin and end with a slash and have at most "
+                + MAX_PATH_LENGTH + " characters, got \"" + path + "\"");
     }
 
     /**
@@ -78,7 +80,8 @@ public record CallParameters(Map<String, String> parameters) {
             int number = Integer.parseInt(value);
             if (number >= min && number <= max) return number;
         }
-        throw IamError.VALIDATION_ERROR.failure(name + " must be a number from " + min + " to " + max + ", got \"" + value + "\"");
+        throw IamError.VALIDATION_ERROR.failure(
+                name + " must be a number from " + min + " to " + max + ", got \"" + value + "\"");
     }
 
     public boolean flag(String name) {

@@ -19,20 +19,34 @@ public final class ResponseDocument {
      * @param result writes the call's result
      */
     public static String of(Service service, String action, String requestId, Consumer<ResponseDocument> result) {
-        return new ResponseDocument().root(service, action + "Response", response -> response.open(action + "Result", result)
-                .open("ResponseMetadata", metadata -> metadata.text("RequestId", requestId)));
+        return new ResponseDocument()
+                .root(
+                        service,
+                        action + "Response",
+                        response -> response.open(action + "Result", result)
+                                .open("ResponseMetadata", metadata -> metadata.text("RequestId", requestId)));
     }
 
     /** Returns an error response. */
     public static String of(Service service, IamException rejection, String requestId) {
-        return new ResponseDocument().root(service, "ErrorResponse", response -> response
-                .open("Error", error -> error.text("Type", rejection.status() < 500 ? "Sender" : "Receiver")
-                        .text("Code", rejection.code()).text("Message", rejection.reason()))
-                .text("RequestId", requestId));
+        return new ResponseDocument()
+                .root(
+                        service,
+                        "ErrorResponse",
+                        response -> response.open(
+                                        "Error",
+                                        error -> error.text("Type", rejection.status() < 500 ? "Sender" : "Receiver")
+                                                .text("Code", rejection.code())
+                                                .text("Message", rejection.reason()))
+                                .text("RequestId", requestId));
     }
 
     private String root(Service service, String name, Consumer<ResponseDocument> content) {
-        out.append('<').append(name).append(" xmlns=\"").append(service.namespace()).append("\">");
+        out.append('<')
+                .append(name)
+                .append(" xmlns=\"")
+                .append(service.namespace())
+                .append("\">");
         content.accept(this);
         return end(name).out.toString();
     }
@@ -82,7 +96,8 @@ public final class ResponseDocument {
 
     /** Writes an element with one {@code member} for each value. */
     public <T> ResponseDocument list(String name, Collection<T> values, BiConsumer<ResponseDocument, T> content) {
-        return open(name, list -> values.forEach(value -> list.open("member", member -> content.accept(member, value))));
+        return open(
+                name, list -> values.forEach(value -> list.open("member", member -> content.accept(member, value))));
     }
 
     /** Writes a list of strings. */

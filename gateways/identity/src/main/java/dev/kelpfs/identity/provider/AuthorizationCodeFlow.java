@@ -80,7 +80,9 @@ public final class AuthorizationCodeFlow {
     }
 
     private static String form(Map<String, String> fields) {
-        return fields.entrySet().stream().map(field -> field.getKey() + "=" + encoded(field.getValue())).collect(Collectors.joining("&"));
+        return fields.entrySet().stream()
+                .map(field -> field.getKey() + "=" + encoded(field.getValue()))
+                .collect(Collectors.joining("&"));
     }
 
     private static String encoded(String text) {
@@ -116,7 +118,8 @@ public final class AuthorizationCodeFlow {
 
     private Login requestTokens(Client client, Map<String, String> fields) throws IOException, TokenException {
         ProviderEndpoints site = ProviderEndpoints.read(client.issuer, documents);
-        HttpRequest.Builder request = HttpRequest.newBuilder(site.tokens()).header("Content-Type", "application/x-www-form-urlencoded");
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(site.tokens()).header("Content-Type", "application/x-www-form-urlencoded");
         String secret = client.secret.read();
         if (!secret.isEmpty() && site.supportsBasicAuth()) {
             String credentials = encoded(client.id) + ":" + encoded(secret);
@@ -132,12 +135,17 @@ public final class AuthorizationCodeFlow {
         try {
             Map<String, Object> json = JSONObjectUtils.parse(response.body());
             if (response.status() != 200) {
-                throw new TokenException(TokenProblem.INVALID, "the provider rejected the request: " + json.get("error") + Optional.ofNullable(
-                        json.get("error_description")).map(reason -> " (" + reason + ")").orElse(""));
+                throw new TokenException(
+                        TokenProblem.INVALID,
+                        "the provider rejected the request: " + json.get("error")
+                                + Optional.ofNullable(json.get("error_description"))
+                                        .map(reason -> " (" + reason + ")")
+                                        .orElse(""));
             }
             return checked(client, text(json, "id_token"), text(json, "refresh_token"));
         } catch (ParseException malformed) {
-            throw new IOException(site.tokens() + " returned status " + response.status() + " with a non-JSON body", malformed);
+            throw new IOException(
+                    site.tokens() + " returned status " + response.status() + " with a non-JSON body", malformed);
         }
     }
 
@@ -147,10 +155,13 @@ public final class AuthorizationCodeFlow {
 
     private Login checked(Client client, String token, String refreshToken) throws TokenException {
         IdentityProvider provider = new IdentityProvider(client.issuer, List.of(client.id), Optional.empty());
-        Claims claims = tokens.check(token, issuer -> Optional.of(provider).filter(known -> known.issuer().equals(issuer)));
+        Claims claims = tokens.check(
+                token,
+                issuer -> Optional.of(provider).filter(known -> known.issuer().equals(issuer)));
         List<String> party = claims.texts("azp");
         if (!claims.audience().contains(client.id) || (!party.isEmpty() && !party.equals(List.of(client.id)))) {
-            throw invalid("audience is " + claims.audience() + " and authorized party is " + party + ", expected " + client.id);
+            throw invalid("audience is " + claims.audience() + " and authorized party is " + party + ", expected "
+                    + client.id);
         }
         Instant expires = claims.claims().get("exp") instanceof Date time ? time.toInstant() : Instant.EPOCH;
         return new Login(token, claims, expires, refreshToken);

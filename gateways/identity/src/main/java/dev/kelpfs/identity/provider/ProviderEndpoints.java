@@ -31,10 +31,13 @@ record ProviderEndpoints(URI login, URI tokens, boolean supportsBasicAuth) {
         try {
             Map<String, Object> json = JSONObjectUtils.parse(documents.get(configuration));
             String name = JSONObjectUtils.getString(json, "issuer");
-            if (!issuer.equals(name)) throw new IOException(configuration + " belongs to issuer " + name + ", expected " + issuer);
+            if (!issuer.equals(name))
+                throw new IOException(configuration + " belongs to issuer " + name + ", expected " + issuer);
             List<String> authMethods = JSONObjectUtils.getStringList(json, "token_endpoint_auth_methods_supported");
-            return new ProviderEndpoints(parseHttpUrl(JSONObjectUtils.getString(json, "authorization_endpoint")),
-                    requireSafeUrl(configuration, JSONObjectUtils.getString(json, "token_endpoint")), authMethods == null || authMethods.contains(BASIC));
+            return new ProviderEndpoints(
+                    parseHttpUrl(JSONObjectUtils.getString(json, "authorization_endpoint")),
+                    requireSafeUrl(configuration, JSONObjectUtils.getString(json, "token_endpoint")),
+                    authMethods == null || authMethods.contains(BASIC));
         } catch (ParseException | IllegalArgumentException malformed) {
             throw new IOException("cannot parse " + configuration + ": " + malformed.getMessage(), malformed);
         }
@@ -53,7 +56,10 @@ record ProviderEndpoints(URI login, URI tokens, boolean supportsBasicAuth) {
      */
     static URI requireSafeUrl(URI configuration, String url) throws IOException {
         URI found = parseHttpUrl(url);
-        if (found.getRawQuery() == null || Objects.equals(found.getRawAuthority(), configuration.getRawAuthority())) return found;
-        throw new IOException("the provider advertises a URL with a query string on a different host, which is not allowed: " + found);
+        if (found.getRawQuery() == null || Objects.equals(found.getRawAuthority(), configuration.getRawAuthority()))
+            return found;
+        throw new IOException(
+                "the provider advertises a URL with a query string on a different host, which is not allowed: "
+                        + found);
     }
 }

@@ -60,18 +60,23 @@ final class ProviderKeys {
             });
         }
         if (found.keys.isEmpty()) {
-            throw new TokenException(TokenProblem.NO_KEYS, "the keys of " + provider.issuer() + " are currently unavailable; see the server log");
+            throw new TokenException(
+                    TokenProblem.NO_KEYS,
+                    "the keys of " + provider.issuer() + " are currently unavailable; see the server log");
         }
         return matching(found, keyId);
     }
 
     private static boolean needsFetch(CachedKeys found, String keyId, Instant now) {
         boolean isStale = found.fetched.isBefore(now.minus(LIFETIME));
-        return (isStale || matching(found, keyId).isEmpty()) && found.lastAttempt.isBefore(now.minus(MIN_FETCH_INTERVAL));
+        return (isStale || matching(found, keyId).isEmpty())
+                && found.lastAttempt.isBefore(now.minus(MIN_FETCH_INTERVAL));
     }
 
     private static List<JWK> matching(CachedKeys found, String keyId) {
-        return found.keys.stream().filter(key -> keyId.isEmpty() || keyId.equals(key.getKeyID())).toList();
+        return found.keys.stream()
+                .filter(key -> keyId.isEmpty() || keyId.equals(key.getKeyID()))
+                .toList();
     }
 
     private CachedKeys fetch(IdentityProvider provider, CachedKeys old, Instant now) {
@@ -79,8 +84,11 @@ final class ProviderKeys {
             URI keys = provider.keys().isPresent() ? provider.keys().get() : discover(provider);
             return new CachedKeys(JWKSet.parse(documents.get(keys)).getKeys(), now, now);
         } catch (IOException | ParseException | IllegalArgumentException failed) {
-            LOG.warn("cannot fetch the keys of identity provider {}{}: {}", provider.issuer(),
-                    old.keys.isEmpty() ? "" : " (using cached keys)", failed.getMessage());
+            LOG.warn(
+                    "cannot fetch the keys of identity provider {}{}: {}",
+                    provider.issuer(),
+                    old.keys.isEmpty() ? "" : " (using cached keys)",
+                    failed.getMessage());
             return new CachedKeys(old.keys, old.fetched, now);
         }
     }

@@ -30,8 +30,11 @@ import java.util.function.Function;
 public final class ProviderTokens {
     /** Allowed clock skew. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
-    private static final Set<JWSAlgorithm> RSA_ALGORITHMS = Set.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384, JWSAlgorithm.RS512);
-    private static final Set<JWSAlgorithm> EC_ALGORITHMS = Set.of(JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512);
+
+    private static final Set<JWSAlgorithm> RSA_ALGORITHMS =
+            Set.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384, JWSAlgorithm.RS512);
+    private static final Set<JWSAlgorithm> EC_ALGORITHMS =
+            Set.of(JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512);
 
     private final ProviderKeys keys;
     private final InstantSource clock;
@@ -54,7 +57,11 @@ public final class ProviderTokens {
         /** Returns a claim's values as strings, or an empty list if it is missing or has no string form. */
         public List<String> texts(String name) {
             return switch (claims.get(name)) {
-                case Collection<?> all -> all.stream().filter(String.class::isInstance).map(String.class::cast).toList();
+                case Collection<?> all ->
+                    all.stream()
+                            .filter(String.class::isInstance)
+                            .map(String.class::cast)
+                            .toList();
                 case String text -> List.of(text);
                 case Number number -> List.of(number.toString());
                 case Boolean flag -> List.of(flag.toString());
@@ -72,9 +79,11 @@ public final class ProviderTokens {
         try {
             SignedJWT signed = SignedJWT.parse(token);
             // The unverified issuer only selects the key; all other claims are read after the signature is verified.
-            String issuer = Optional.ofNullable(signed.getJWTClaimsSet().getIssuer()).orElse("");
-            IdentityProvider provider = providers.apply(issuer).orElseThrow(
-                    () -> invalid("issuer " + issuer + " is not a registered provider"));
+            String issuer =
+                    Optional.ofNullable(signed.getJWTClaimsSet().getIssuer()).orElse("");
+            IdentityProvider provider = providers
+                    .apply(issuer)
+                    .orElseThrow(() -> invalid("issuer " + issuer + " is not a registered provider"));
             if (!isSigned(signed, provider)) throw invalid("the signature does not match any key of " + issuer);
             return checked(signed.getJWTClaimsSet(), provider);
         } catch (ParseException malformed) {
@@ -90,7 +99,8 @@ public final class ProviderTokens {
         JWSHeader header = signed.getHeader();
         boolean isRsa = RSA_ALGORITHMS.contains(header.getAlgorithm());
         if (!isRsa && !EC_ALGORITHMS.contains(header.getAlgorithm())) {
-            throw invalid("unsupported signature algorithm " + header.getAlgorithm() + ", expected RS256 to RS512 or ES256 to ES512");
+            throw invalid("unsupported signature algorithm " + header.getAlgorithm()
+                    + ", expected RS256 to RS512 or ES256 to ES512");
         }
         for (JWK key : keys.of(provider, Optional.ofNullable(header.getKeyID()).orElse(""))) {
             if (KeyUse.ENCRYPTION.equals(key.getKeyUse())) continue;
@@ -116,13 +126,15 @@ public final class ProviderTokens {
             throw new TokenException(TokenProblem.EXPIRED, "the token expired at " + expires.toInstant());
         }
         Date notBefore = claims.getNotBeforeTime();
-        if (notBefore != null && now.isBefore(notBefore.toInstant().minus(CLOCK_SKEW))) throw invalid("it is not valid before " + notBefore.toInstant());
+        if (notBefore != null && now.isBefore(notBefore.toInstant().minus(CLOCK_SKEW)))
+            throw invalid("it is not valid before " + notBefore.toInstant());
         String subject = Optional.ofNullable(claims.getSubject()).orElse("");
         if (subject.isEmpty()) throw invalid("it has no subject");
         List<String> clientIds = new ArrayList<>(claims.getAudience());
         if (claims.getClaim("azp") instanceof String clientId) clientIds.add(clientId);
         if (!provider.clients().isEmpty() && clientIds.stream().noneMatch(provider.clients()::contains)) {
-            throw invalid("it was issued for " + clientIds + ", but the provider is registered for " + provider.clients());
+            throw invalid(
+                    "it was issued for " + clientIds + ", but the provider is registered for " + provider.clients());
         }
         return new Claims(provider, subject, claims.getAudience(), claims.getClaims());
     }

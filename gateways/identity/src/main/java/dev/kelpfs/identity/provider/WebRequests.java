@@ -20,12 +20,15 @@ final class WebRequests {
     record Response(int status, String body) {}
 
     static Response send(HttpRequest.Builder builder) throws IOException {
-        HttpRequest request = builder.timeout(TIMEOUT).header("Accept", "application/json").build();
+        HttpRequest request =
+                builder.timeout(TIMEOUT).header("Accept", "application/json").build();
         try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
             HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {
                 byte[] bytes = body.readNBytes(MAX_RESPONSE_BYTES + 1);
-                if (bytes.length > MAX_RESPONSE_BYTES) throw new IOException("response from " + request.uri() + " exceeds " + MAX_RESPONSE_BYTES + " bytes");
+                if (bytes.length > MAX_RESPONSE_BYTES)
+                    throw new IOException(
+                            "response from " + request.uri() + " exceeds " + MAX_RESPONSE_BYTES + " bytes");
                 return new Response(response.statusCode(), new String(bytes, StandardCharsets.UTF_8));
             }
         } catch (IOException failed) {

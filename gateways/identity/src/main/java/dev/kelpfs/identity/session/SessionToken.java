@@ -57,7 +57,8 @@ public final class SessionToken {
         if (bytes.length <= MAC_BYTES) return Optional.empty();
         byte[] content = Arrays.copyOfRange(bytes, MAC_BYTES, bytes.length);
         byte[] mac = Arrays.copyOf(bytes, MAC_BYTES);
-        if (keys.stream().noneMatch(key -> MessageDigest.isEqual(mac, mac(key, "token", content)))) return Optional.empty();
+        if (keys.stream().noneMatch(key -> MessageDigest.isEqual(mac, mac(key, "token", content))))
+            return Optional.empty();
         try {
             return Optional.of(IamSession.parseFrom(content));
         } catch (InvalidProtocolBufferException newerFormat) {
@@ -72,7 +73,9 @@ public final class SessionToken {
      */
     public static AccessKey accessKey(IamSession session, IamSessionKey key) {
         byte[] secret = mac(key, "secret", session.getAccessKey().getBytes(StandardCharsets.UTF_8));
-        return new AccessKey(session.getAccessKey(), Base64.getEncoder().encodeToString(secret).substring(0, SECRET_LENGTH));
+        return new AccessKey(
+                session.getAccessKey(),
+                Base64.getEncoder().encodeToString(secret).substring(0, SECRET_LENGTH));
     }
 
     private static Mac newMac() {

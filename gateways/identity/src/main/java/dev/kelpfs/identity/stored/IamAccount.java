@@ -47,7 +47,8 @@ public record IamAccount(String separate, String number) {
 
     /** Returns whether the account number in an ARN refers to this account. */
     public boolean isOwn(String other) {
-        return other.equals(number) || (separate.isEmpty() && (other.isEmpty() || other.equals(Principal.DEFAULT_ACCOUNT)));
+        return other.equals(number)
+                || (separate.isEmpty() && (other.isEmpty() || other.equals(Principal.DEFAULT_ACCOUNT)));
     }
 
     /**
@@ -78,7 +79,9 @@ public record IamAccount(String separate, String number) {
 
     /** Converts a record to the form that the account's users see. */
     <M extends Message> M shown(M record) {
-        return separate.isEmpty() ? record : renamed(record, name -> AccountName.of(name).name());
+        return separate.isEmpty()
+                ? record
+                : renamed(record, name -> AccountName.of(name).name());
     }
 
     private static <M extends Message> M renamed(M record, UnaryOperator<String> change) {

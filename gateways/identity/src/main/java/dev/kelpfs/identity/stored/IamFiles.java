@@ -35,9 +35,11 @@ import java.util.TreeMap;
 public final class IamFiles {
     /** Name of the attribute that holds an {@link IamDetails}. */
     static final String DETAILS = "Kelp-Iam";
+
     private static final int FILE_MODE = 0600;
     /** Sort order for listings. Names are unique regardless of case. */
-    private static final Comparator<String> ORDER = String.CASE_INSENSITIVE_ORDER.thenComparing(Comparator.naturalOrder());
+    private static final Comparator<String> ORDER =
+            String.CASE_INSENSITIVE_ORDER.thenComparing(Comparator.naturalOrder());
 
     private final FileTree files;
     private final InstantSource clock;
@@ -70,7 +72,10 @@ public final class IamFiles {
     /** Returns the stored spelling of a name if a record matches it case-insensitively, otherwise the name itself. */
     public String canonicalName(RecordKind<?> kind, String name) throws IOException {
         if (files.find(path(kind, name)).isPresent()) return name;
-        return names(kind).keySet().stream().filter(name::equalsIgnoreCase).findFirst().orElse(name);
+        return names(kind).keySet().stream()
+                .filter(name::equalsIgnoreCase)
+                .findFirst()
+                .orElse(name);
     }
 
     /** Returns this account's files by record name, excluding its root user. */
@@ -95,7 +100,8 @@ public final class IamFiles {
     }
 
     /** Returns the named records, skipping any that do not exist. */
-    public <M extends Message> List<StoredRecord<M>> findAll(RecordKind<M> kind, List<String> names) throws IOException {
+    public <M extends Message> List<StoredRecord<M>> findAll(RecordKind<M> kind, List<String> names)
+            throws IOException {
         List<StoredRecord<M>> found = new ArrayList<>();
         for (String name : names) find(kind, name).ifPresent(found::add);
         return found;
@@ -125,7 +131,8 @@ public final class IamFiles {
 
     private <M extends Message> StoredRecord<M> read(RecordKind<M> kind, Entry file) throws IOException {
         String name = kind.name(file.getName());
-        return new StoredRecord<>(AccountName.of(name).name(), account.shown(kind.parse(name, text(files, file))), details(file));
+        return new StoredRecord<>(
+                AccountName.of(name).name(), account.shown(kind.parse(name, text(files, file))), details(file));
     }
 
     /**
@@ -136,8 +143,10 @@ public final class IamFiles {
         ByteString stored = file.getExtendedOrDefault(DETAILS, ByteString.EMPTY);
         try {
             IamDetails details = IamDetails.parseFrom(stored);
-            return details.toBuilder().setPath(details.getPath().isEmpty() ? "/" : details.getPath())
-                    .setCreated(details.getCreated() == 0 ? file.getAttributes().getCrtime() : details.getCreated()).build();
+            return details.toBuilder()
+                    .setPath(details.getPath().isEmpty() ? "/" : details.getPath())
+                    .setCreated(details.getCreated() == 0 ? file.getAttributes().getCrtime() : details.getCreated())
+                    .build();
         } catch (InvalidProtocolBufferException corrupt) {
             throw new IOException("attribute " + DETAILS + " of /etc/iam/…/" + file.getName() + " is corrupt", corrupt);
         }
@@ -187,11 +196,15 @@ public final class IamFiles {
                 account.requireWithinQuota(kind.label(), all.size());
                 return;
             }
-            throw IamError.ENTITY_ALREADY_EXISTS.failure(kind.label() + " " + (exists ? name : other.get()) + " already exists");
+            throw IamError.ENTITY_ALREADY_EXISTS.failure(
+                    kind.label() + " " + (exists ? name : other.get()) + " already exists");
         }
 
         public <M extends Message> void put(RecordKind<M> kind, StoredRecord<M> changed) throws IOException {
-            put(path(kind, changed.name()), kind.print(account.stored(changed.record())), changed.details().toByteString());
+            put(
+                    path(kind, changed.name()),
+                    kind.print(account.stored(changed.record())),
+                    changed.details().toByteString());
         }
 
         public void delete(RecordKind<?> kind, String name) throws IOException {
@@ -219,10 +232,18 @@ public final class IamFiles {
         private void put(EntryPath path, String text, ByteString details) throws IOException {
             Instant now = clock.instant();
             ByteString content = ByteString.copyFromUtf8(text);
-            long created = changes.find(path).map(old -> old.getAttributes().getCrtime()).orElse(now.getEpochSecond());
-            Entry.Builder file = Entry.newBuilder().setContent(content).setAttributes(FuseAttributes.newBuilder()
-                    .setMtime(now.getEpochSecond()).setMtimeNs(now.getNano()).setCrtime(created)
-                    .setFileMode(FILE_MODE).setMime("application/json").setFileSize(content.size()));
+            long created = changes.find(path)
+                    .map(old -> old.getAttributes().getCrtime())
+                    .orElse(now.getEpochSecond());
+            Entry.Builder file = Entry.newBuilder()
+                    .setContent(content)
+                    .setAttributes(FuseAttributes.newBuilder()
+                            .setMtime(now.getEpochSecond())
+                            .setMtimeNs(now.getNano())
+                            .setCrtime(created)
+                            .setFileMode(FILE_MODE)
+                            .setMime("application/json")
+                            .setFileSize(content.size()));
             if (!details.isEmpty()) file.putExtended(DETAILS, details);
             changes.put(path, file.build());
         }

@@ -7,9 +7,9 @@ import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.StoredIam;
 import dev.kelpfs.identity.policy.Policy;
-import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.iam.Group;
 import dev.kelpfs.wire.iam.Identity;
@@ -42,8 +42,9 @@ record IdentityRecords(FileTree files) {
     private static final EntryPath SERVICE_ACCOUNTS = EntryPath.parse("/etc/iam/service_accounts");
     /** The file that holds legacy policies and the inline policies of users and groups. */
     static final EntryPath INLINE = EntryPath.parse("/etc/iam/policies.json");
-    static final List<EntryPath> DIRECTORIES = List.of(
-            IDENTITIES, POLICIES, GROUPS, ROLES, SERVICE_ACCOUNTS, INLINE.parent());
+
+    static final List<EntryPath> DIRECTORIES =
+            List.of(IDENTITIES, POLICIES, GROUPS, ROLES, SERVICE_ACCOUNTS, INLINE.parent());
     private static final Logger LOG = LoggerFactory.getLogger(IdentityRecords.class);
 
     /** Reads all stored records. Invalid files and unparsable policies are logged and skipped. */
@@ -92,7 +93,9 @@ record IdentityRecords(FileTree files) {
         return all.change(transaction -> {
             if (transaction.exists(SESSION_KEYS)) return sessionKeys();
             IamSessionKeys keys = IamSessionKeys.newBuilder().addKeys(first).build();
-            transaction.put(SESSION_KEYS, JsonFormat.printer().preservingProtoFieldNames().print(keys));
+            transaction.put(
+                    SESSION_KEYS,
+                    JsonFormat.printer().preservingProtoFieldNames().print(keys));
             return keys;
         });
     }
@@ -114,20 +117,23 @@ record IdentityRecords(FileTree files) {
             throw new IOException(INLINE + " is not valid JSON: " + corrupt.getMessage(), corrupt);
         }
         fields(file.getFieldsMap(), "policies").forEach((name, document) -> {
-            boolean isKnown = all.getPoliciesList().stream().anyMatch(policy -> policy.getName().equals(name));
+            boolean isKnown = all.getPoliciesList().stream()
+                    .anyMatch(policy -> policy.getName().equals(name));
             if (!isKnown) add(all, name, json(document));
         });
         for (Identity.Builder user : all.getIdentitiesBuilderList()) {
-            fields(fields(file.getFieldsMap(), "inlinePolicies"), user.getName()).forEach((name, document) -> {
-                add(all, "user/" + user.getName() + "/" + name, json(document));
-                user.addPolicyNames("user/" + user.getName() + "/" + name);
-            });
+            fields(fields(file.getFieldsMap(), "inlinePolicies"), user.getName())
+                    .forEach((name, document) -> {
+                        add(all, "user/" + user.getName() + "/" + name, json(document));
+                        user.addPolicyNames("user/" + user.getName() + "/" + name);
+                    });
         }
         for (Group.Builder group : all.getGroupsBuilderList()) {
-            fields(fields(file.getFieldsMap(), "groupInlinePolicies"), group.getName()).forEach((name, document) -> {
-                add(all, "group/" + group.getName() + "/" + name, json(document));
-                group.addPolicyNames("group/" + group.getName() + "/" + name);
-            });
+            fields(fields(file.getFieldsMap(), "groupInlinePolicies"), group.getName())
+                    .forEach((name, document) -> {
+                        add(all, "group/" + group.getName() + "/" + name, json(document));
+                        group.addPolicyNames("group/" + group.getName() + "/" + name);
+                    });
         }
     }
 
@@ -140,7 +146,9 @@ record IdentityRecords(FileTree files) {
     }
 
     private static Map<String, Value> fields(Map<String, Value> object, String name) {
-        return object.getOrDefault(name, Value.getDefaultInstance()).getStructValue().getFieldsMap();
+        return object.getOrDefault(name, Value.getDefaultInstance())
+                .getStructValue()
+                .getFieldsMap();
     }
 
     private List<Entry> files(EntryPath directory) throws IOException {

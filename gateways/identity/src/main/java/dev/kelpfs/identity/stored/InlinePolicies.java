@@ -43,7 +43,8 @@ public enum InlinePolicies {
     }
 
     /** Returns the policy documents of several users or groups, reading the file only once. */
-    public Map<String, Map<String, String>> of(IamFiles.Transaction transaction, Collection<String> holders) throws IOException {
+    public Map<String, Map<String, String>> of(IamFiles.Transaction transaction, Collection<String> holders)
+            throws IOException {
         Map<String, Value> all = fields(read(transaction), member);
         Map<String, Map<String, String>> found = new HashMap<>();
         for (String holder : holders) {
@@ -57,22 +58,36 @@ public enum InlinePolicies {
     /** Replaces all policies of a user or group. */
     public void put(IamFiles.Transaction transaction, String holder, Map<String, String> documents) throws IOException {
         Struct file = read(transaction);
-        Struct.Builder holders = file.getFieldsOrDefault(member, Value.getDefaultInstance()).getStructValue().toBuilder();
+        Struct.Builder holders =
+                file.getFieldsOrDefault(member, Value.getDefaultInstance()).getStructValue().toBuilder();
         Struct.Builder own = Struct.newBuilder();
-        documents.forEach((name, document) -> own.putFields(name, Value.newBuilder().setStructValue(parse(document)).build()));
+        documents.forEach((name, document) -> own.putFields(
+                name, Value.newBuilder().setStructValue(parse(document)).build()));
         if (documents.isEmpty()) holders.removeFields(transaction.stored(holder));
-        else holders.putFields(transaction.stored(holder), Value.newBuilder().setStructValue(own).build());
+        else
+            holders.putFields(
+                    transaction.stored(holder),
+                    Value.newBuilder().setStructValue(own).build());
         String account = AccountName.of(transaction.stored(holder)).account();
-        int accountBytes = account.isEmpty() ? 0 : holders.getFieldsMap().entrySet().stream()
-                .filter(each -> AccountName.of(each.getKey()).account().equals(account))
-                .mapToInt(each -> json(each.getValue()).length()).sum();
+        int accountBytes = account.isEmpty()
+                ? 0
+                : holders.getFieldsMap().entrySet().stream()
+                        .filter(each -> AccountName.of(each.getKey()).account().equals(account))
+                        .mapToInt(each -> json(each.getValue()).length())
+                        .sum();
         if (accountBytes > MAX_BYTES_PER_ACCOUNT) {
-            throw IamError.LIMIT_EXCEEDED.failure("the account's inline policies exceed " + MAX_BYTES_PER_ACCOUNT + " bytes in total; create and attach managed policies instead");
+            throw IamError.LIMIT_EXCEEDED.failure("the account's inline policies exceed " + MAX_BYTES_PER_ACCOUNT
+                    + " bytes in total; create and attach managed policies instead");
         }
-        String text = json(Value.newBuilder().setStructValue(file.toBuilder()
-                .putFields(member, Value.newBuilder().setStructValue(holders).build())).build());
+        String text = json(Value.newBuilder()
+                .setStructValue(file.toBuilder()
+                        .putFields(
+                                member,
+                                Value.newBuilder().setStructValue(holders).build()))
+                .build());
         if (text.length() > MAX_BYTES) {
-            throw IamError.LIMIT_EXCEEDED.failure("the inline policies of all users and groups exceed " + MAX_BYTES + " bytes in total; create and attach managed policies instead");
+            throw IamError.LIMIT_EXCEEDED.failure("the inline policies of all users and groups exceed " + MAX_BYTES
+                    + " bytes in total; create and attach managed policies instead");
         }
         transaction.put(IdentityRecords.INLINE, text);
     }
@@ -88,7 +103,8 @@ public enum InlinePolicies {
             JsonFormat.parser().merge(json, parsed);
             return parsed.build();
         } catch (InvalidProtocolBufferException invalid) {
-            throw new IllegalStateException(IdentityRecords.INLINE + " or a policy is not valid JSON: " + invalid.getMessage(), invalid);
+            throw new IllegalStateException(
+                    IdentityRecords.INLINE + " or a policy is not valid JSON: " + invalid.getMessage(), invalid);
         }
     }
 
@@ -105,6 +121,8 @@ public enum InlinePolicies {
     }
 
     private static Map<String, Value> fields(Map<String, Value> object, String name) {
-        return object.getOrDefault(name, Value.getDefaultInstance()).getStructValue().getFieldsMap();
+        return object.getOrDefault(name, Value.getDefaultInstance())
+                .getStructValue()
+                .getFieldsMap();
     }
 }

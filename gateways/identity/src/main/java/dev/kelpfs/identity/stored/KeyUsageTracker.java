@@ -35,6 +35,7 @@ public final class KeyUsageTracker {
     private static final Logger LOG = LoggerFactory.getLogger(KeyUsageTracker.class);
     /** Kept outside {@code /etc/iam}, where any change makes the gateways reload everything. */
     private static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/key-uses");
+
     private static final Duration FLUSH_INTERVAL = Duration.ofMinutes(1);
     private static final Duration FINAL_FLUSH_TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_KEYS = 20_000;
@@ -44,7 +45,9 @@ public final class KeyUsageTracker {
     private final InstantSource clock;
     /** Last use of each key, in epoch seconds. */
     private final Map<String, Long> uses = new ConcurrentHashMap<>();
+
     private volatile boolean isChanged;
+
     @GuardedBy("this")
     private boolean hasReadOwn;
 
@@ -93,8 +96,13 @@ public final class KeyUsageTracker {
      */
     public Closeable startFlushing(String gateway, Ticker ticker) {
         EntryPath file = DIRECTORY.child(gateway.replace('/', '_') + RecordKind.SUFFIX);
-        PeriodicTask writer = new PeriodicTask("saving access key usage", Thread.ofVirtual().name("kelp-key-uses").factory(),
-                ticker, FLUSH_INTERVAL, () -> write(file)).start();
+        PeriodicTask writer = new PeriodicTask(
+                        "saving access key usage",
+                        Thread.ofVirtual().name("kelp-key-uses").factory(),
+                        ticker,
+                        FLUSH_INTERVAL,
+                        () -> write(file))
+                .start();
         return () -> {
             writer.close();
             Thread lastUsed = Thread.ofVirtual().name("kelp-key-uses").start(() -> writeLast(file));
@@ -120,7 +128,9 @@ public final class KeyUsageTracker {
         if (hasReadOwn) return;
         Optional<Entry> old = files.find(path);
         if (old.isPresent()) {
-            read(IamFiles.text(files, old.get())).getSecondsMap().forEach((key, time) -> uses.merge(key, time, Math::max));
+            read(IamFiles.text(files, old.get()))
+                    .getSecondsMap()
+                    .forEach((key, time) -> uses.merge(key, time, Math::max));
         }
         hasReadOwn = true;
     }
@@ -130,11 +140,19 @@ public final class KeyUsageTracker {
         isChanged = false;
         try {
             readOwn(path);
-            ByteString content = ByteString.copyFromUtf8(
-                    JsonFormat.printer().omittingInsignificantWhitespace().print(IamKeyUses.newBuilder().putAllSeconds(uses)));
+            ByteString content = ByteString.copyFromUtf8(JsonFormat.printer()
+                    .omittingInsignificantWhitespace()
+                    .print(IamKeyUses.newBuilder().putAllSeconds(uses)));
             long now = clock.instant().getEpochSecond();
-            Entry file = Entry.newBuilder().setContent(content).setAttributes(FuseAttributes.newBuilder().setMtime(now).setCrtime(now)
-                    .setFileMode(FILE_MODE).setMime("application/json").setFileSize(content.size())).build();
+            Entry file = Entry.newBuilder()
+                    .setContent(content)
+                    .setAttributes(FuseAttributes.newBuilder()
+                            .setMtime(now)
+                            .setCrtime(now)
+                            .setFileMode(FILE_MODE)
+                            .setMime("application/json")
+                            .setFileSize(content.size()))
+                    .build();
             files.change(List.of(path), changes -> {
                 changes.put(path, file);
                 return path;

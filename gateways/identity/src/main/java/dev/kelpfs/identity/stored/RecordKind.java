@@ -23,10 +23,14 @@ public final class RecordKind<M extends Message> {
     public static final RecordKind<Identity> USERS = of("user", "identities", Identity::newBuilder);
     public static final RecordKind<Group> GROUPS = of("group", "groups", Group::newBuilder);
     public static final RecordKind<IamRole> ROLES = of("role", "roles", IamRole::newBuilder);
-    public static final RecordKind<IamProvider> PROVIDERS = of("oidc-provider", "oidc-providers", IamProvider::newBuilder);
+    public static final RecordKind<IamProvider> PROVIDERS =
+            of("oidc-provider", "oidc-providers", IamProvider::newBuilder);
     /** Policies, whose file content is the policy document itself. */
     public static final RecordKind<Policy> POLICIES = new RecordKind<>(
-            "policy", "policies", (name, text) -> Policy.newBuilder().setName(name).setContent(text).build(), Policy::getContent);
+            "policy",
+            "policies",
+            (name, text) -> Policy.newBuilder().setName(name).setContent(text).build(),
+            Policy::getContent);
 
     static final String SUFFIX = ".json";
     /** Escaped slash. Only identity provider names contain slashes. */
@@ -37,25 +41,31 @@ public final class RecordKind<M extends Message> {
     private final BiFunction<String, String, M> parser;
     private final Function<M, String> printer;
 
-    private RecordKind(String label, String directory, BiFunction<String, String, M> parser, Function<M, String> printer) {
+    private RecordKind(
+            String label, String directory, BiFunction<String, String, M> parser, Function<M, String> printer) {
         this.label = label;
         this.directory = EntryPath.parse("/etc/iam/" + directory);
         this.parser = parser;
         this.printer = printer;
     }
 
-    private static <M extends Message> RecordKind<M> of(String label, String directory, Supplier<Message.Builder> builder) {
-        return new RecordKind<>(label, directory, (name, text) -> {
-            Message.Builder record = builder.get();
-            try {
-                JsonFormat.parser().ignoringUnknownFields().merge(text, record);
-            } catch (InvalidProtocolBufferException corrupt) {
-                throw new IllegalArgumentException(corrupt.getMessage(), corrupt);
-            }
-            @SuppressWarnings("unchecked")
-            M built = (M) record.build();
-            return built;
-        }, RecordKind::json);
+    private static <M extends Message> RecordKind<M> of(
+            String label, String directory, Supplier<Message.Builder> builder) {
+        return new RecordKind<>(
+                label,
+                directory,
+                (name, text) -> {
+                    Message.Builder record = builder.get();
+                    try {
+                        JsonFormat.parser().ignoringUnknownFields().merge(text, record);
+                    } catch (InvalidProtocolBufferException corrupt) {
+                        throw new IllegalArgumentException(corrupt.getMessage(), corrupt);
+                    }
+                    @SuppressWarnings("unchecked")
+                    M built = (M) record.build();
+                    return built;
+                },
+                RecordKind::json);
     }
 
     private static String json(Message record) {

@@ -44,6 +44,7 @@ public final class StoredIdentities implements Supplier<Identities> {
     private static final Logger LOG = LoggerFactory.getLogger(StoredIdentities.class);
     /** Tag that marks the identity created on first startup. */
     private static final String FIRST_KEY_TAG = "kelp-first-key";
+
     private static final String FIRST_NAME = "admin";
     private static final int MAX_CACHED_SESSIONS = 10_000;
     private static final int MAX_UNKNOWN_KEYS = 10_000;
@@ -65,10 +66,13 @@ public final class StoredIdentities implements Supplier<Identities> {
     private final Map<String, Instant> unknown = new ConcurrentHashMap<>();
     /** So is {@code announcedUntil}. */
     @GuardedBy("this")
-    private Consumer<AccessKey> announcer = _ -> { };
+    private Consumer<AccessKey> announcer = _ -> {};
+
     @GuardedBy("this")
     private Instant announcedUntil = Instant.MIN;
-    private volatile State state = new State(Identities.NONE, Optional.empty(), Long.MAX_VALUE, List.of(), new ConcurrentHashMap<>(), 0);
+
+    private volatile State state =
+            new State(Identities.NONE, Optional.empty(), Long.MAX_VALUE, List.of(), new ConcurrentHashMap<>(), 0);
 
     /**
      * A snapshot of the loaded identities.
@@ -80,7 +84,12 @@ public final class StoredIdentities implements Supplier<Identities> {
      * @param loads the number of loads so far
      */
     private record State(
-            Identities all, Optional<AccessKey> first, long expiry, List<IamSessionKey> signing, Map<String, VerifiedSession> sessions, long loads) {}
+            Identities all,
+            Optional<AccessKey> first,
+            long expiry,
+            List<IamSessionKey> signing,
+            Map<String, VerifiedSession> sessions,
+            long loads) {}
 
     /**
      * A verified session.
@@ -112,7 +121,8 @@ public final class StoredIdentities implements Supplier<Identities> {
             FileTree files, Identities configured, InstantSource clock, RandomGenerator random) throws IOException {
         StoredIdentities identities = new StoredIdentities(files, configured, clock, new CredentialGenerator(random));
         IdentityRecords.DIRECTORIES.forEach(directory -> files.watch(directory, identities::reload));
-        if (configured.isEmpty() && identities.records.read().users().getIdentitiesCount() == 0) identities.createFirstIdentity();
+        if (configured.isEmpty() && identities.records.read().users().getIdentitiesCount() == 0)
+            identities.createFirstIdentity();
         identities.load();
         return identities;
     }
@@ -166,18 +176,22 @@ public final class StoredIdentities implements Supplier<Identities> {
     public KeyHolder holderOf(String accessKeyId, String token) {
         if (token.isEmpty()) {
             return findOrReload(accessKeyId, () -> get().holderOf(accessKeyId))
-                    .orElseThrow(() -> IamError.INVALID_CLIENT_TOKEN_ID.failure("access key " + accessKeyId + " does not exist"));
+                    .orElseThrow(() ->
+                            IamError.INVALID_CLIENT_TOKEN_ID.failure("access key " + accessKeyId + " does not exist"));
         }
         State now = state;
         VerifiedSession verified = now.sessions.get(token);
         if (verified == null) {
-            verified = findOrReload(token, () -> verified(token)).orElseThrow(() -> IamError.INVALID_TOKEN.failure(
-                    "invalid session token: it was modified, or its role, its user or the key that" + " requested it no longer exists"));
+            verified = findOrReload(token, () -> verified(token))
+                    .orElseThrow(() -> IamError.INVALID_TOKEN.failure(
+                            "invalid session token: it was modified, or its role, its user or the key that"
+                                    + " requested it no longer exists"));
             if (now.sessions.size() >= MAX_CACHED_SESSIONS) now.sessions.clear();
             now.sessions.put(token, verified);
         }
         if (clock.instant().getEpochSecond() >= verified.expires) {
-            throw IamError.EXPIRED_TOKEN.failure("the session expired at " + Instant.ofEpochSecond(verified.expires) + "; request a new one");
+            throw IamError.EXPIRED_TOKEN.failure(
+                    "the session expired at " + Instant.ofEpochSecond(verified.expires) + "; request a new one");
         }
         if (verified.holder.key().id().equals(accessKeyId)) return verified.holder;
         throw IamError.INVALID_TOKEN.failure("the session token does not belong to access key " + accessKeyId);
@@ -185,10 +199,14 @@ public final class StoredIdentities implements Supplier<Identities> {
 
     private Optional<VerifiedSession> verified(String token) {
         State now = state;
-        return SessionToken.read(token, now.signing).flatMap(session -> now.signing.stream()
-                .filter(key -> key.getId().equals(session.getKeyId())).findFirst()
-                .flatMap(key -> SessionIdentity.of(session, now.all)
-                        .map(identity -> new VerifiedSession(new KeyHolder(SessionToken.accessKey(session, key), identity), session.getExpires()))));
+        return SessionToken.read(token, now.signing)
+                .flatMap(session -> now.signing.stream()
+                        .filter(key -> key.getId().equals(session.getKeyId()))
+                        .findFirst()
+                        .flatMap(key -> SessionIdentity.of(session, now.all)
+                                .map(identity -> new VerifiedSession(
+                                        new KeyHolder(SessionToken.accessKey(session, key), identity),
+                                        session.getExpires()))));
     }
 
     /** Runs a lookup, and on a miss retries it after reloading the identities, unless the same name missed recently. */
@@ -220,29 +238,48 @@ public final class StoredIdentities implements Supplier<Identities> {
     public SignedSession sign(IamSession.Builder session) throws IOException {
         if (state.signing.isEmpty()) {
             MemoryReads.requireBlockingAllowed();
-            IamSessionKey first = IamSessionKey.newBuilder().setId(newKeys.letters(8)).setSecret(ByteString.copyFrom(
-                    newKeys.bytes(SIGNING_KEY_BYTES))).setCreated(clock.instant().getEpochSecond()).build();
+            IamSessionKey first = IamSessionKey.newBuilder()
+                    .setId(newKeys.letters(8))
+                    .setSecret(ByteString.copyFrom(newKeys.bytes(SIGNING_KEY_BYTES)))
+                    .setCreated(clock.instant().getEpochSecond())
+                    .build();
             records.createSessionKey(files, first);
             load();
         }
         IamSessionKey key = state.signing.getFirst();
-        IamSession complete = session.setKeyId(key.getId()).setAccessKey(newKeys.id("ASIA")).build();
+        IamSession complete =
+                session.setKeyId(key.getId()).setAccessKey(newKeys.id("ASIA")).build();
         return new SignedSession(
-                SessionToken.accessKey(complete, key), SessionToken.of(complete, key), Instant.ofEpochSecond(complete.getExpires()));
+                SessionToken.accessKey(complete, key),
+                SessionToken.of(complete, key),
+                Instant.ofEpochSecond(complete.getExpires()));
     }
 
     /** The credentials returned for a new session. */
     public record SignedSession(AccessKey key, String token, Instant expires) {}
 
     private void createFirstIdentity() throws IOException {
-        Identity identity = Identity.newBuilder().setName(FIRST_NAME).addActions(ActionKind.ADMIN.text())
-                .addCredentials(Credential.newBuilder().setAccessKey(newKeys.letters(CredentialGenerator.ID_LENGTH)).setSecretKey(newKeys.secret()))
-                .addTags(UserTag.newBuilder().setKey(FIRST_KEY_TAG).setValue("true")).build();
+        Identity identity = Identity.newBuilder()
+                .setName(FIRST_NAME)
+                .addActions(ActionKind.ADMIN.text())
+                .addCredentials(Credential.newBuilder()
+                        .setAccessKey(newKeys.letters(CredentialGenerator.ID_LENGTH))
+                        .setSecretKey(newKeys.secret()))
+                .addTags(UserTag.newBuilder().setKey(FIRST_KEY_TAG).setValue("true"))
+                .build();
         files.change(transaction -> {
             // Another gateway may have created one at the same time.
             if (transaction.find(RecordKind.USERS, FIRST_NAME).isEmpty()) {
-                transaction.put(RecordKind.USERS, new StoredRecord<>(FIRST_NAME, identity, IamDetails.newBuilder()
-                        .setId(newKeys.id("AIDA")).setPath("/").setCreated(clock.instant().getEpochSecond()).build()));
+                transaction.put(
+                        RecordKind.USERS,
+                        new StoredRecord<>(
+                                FIRST_NAME,
+                                identity,
+                                IamDetails.newBuilder()
+                                        .setId(newKeys.id("AIDA"))
+                                        .setPath("/")
+                                        .setCreated(clock.instant().getEpochSecond())
+                                        .build()));
             }
             return FIRST_NAME;
         });
@@ -279,14 +316,23 @@ public final class StoredIdentities implements Supplier<Identities> {
         Instant now = clock.instant();
         Identities all = Identities.of(stored, name -> "", now, LOG::error).with(configured);
         List<Identity> users = stored.users().getIdentitiesList();
-        boolean onlyFirst = configured.isEmpty() && users.size() == 1
-                && users.getFirst().getTagsList().stream().anyMatch(tag -> tag.getKey().equals(FIRST_KEY_TAG));
-        long expiry = stored.users().getServiceAccountsList().stream().mapToLong(ServiceAccount::getExpiration)
-                .filter(seconds -> seconds > now.getEpochSecond()).min().orElse(Long.MAX_VALUE);
-        Optional<AccessKey> first = onlyFirst ? users.getFirst().getCredentialsList().stream().findFirst()
-                .map(key -> new AccessKey(key.getAccessKey(), key.getSecretKey())) : Optional.empty();
+        boolean onlyFirst = configured.isEmpty()
+                && users.size() == 1
+                && users.getFirst().getTagsList().stream()
+                        .anyMatch(tag -> tag.getKey().equals(FIRST_KEY_TAG));
+        long expiry = stored.users().getServiceAccountsList().stream()
+                .mapToLong(ServiceAccount::getExpiration)
+                .filter(seconds -> seconds > now.getEpochSecond())
+                .min()
+                .orElse(Long.MAX_VALUE);
+        Optional<AccessKey> first = onlyFirst
+                ? users.getFirst().getCredentialsList().stream()
+                        .findFirst()
+                        .map(key -> new AccessKey(key.getAccessKey(), key.getSecretKey()))
+                : Optional.empty();
         boolean hasChanged = first.isPresent() && !first.equals(state.first);
-        state = new State(all, first, expiry, records.sessionKeys().getKeysList(), new ConcurrentHashMap<>(), state.loads + 1);
+        state = new State(
+                all, first, expiry, records.sessionKeys().getKeysList(), new ConcurrentHashMap<>(), state.loads + 1);
         if (hasChanged && now.isBefore(announcedUntil)) announcer.accept(first.get());
     }
 }

@@ -16,7 +16,8 @@ public record StoredRecord<M extends Message>(String name, M record, IamDetails 
     }
 
     public StoredRecord<M> withDetails(UnaryOperator<IamDetails.Builder> change) {
-        return new StoredRecord<>(name, record, change.apply(details.toBuilder()).build());
+        return new StoredRecord<>(
+                name, record, change.apply(details.toBuilder()).build());
     }
 
     public StoredRecord<M> named(String other) {

@@ -93,11 +93,12 @@ record LiteralPolicy(List<Rule> rules) {
         String operator = test.operator.replace("Not", "");
         if (given.isEmpty()) {
             if (test.ifExists) return Optional.of(true);
-            return Optional.of(switch (test.quantifier) {
-                case "ForAllValues:" -> true;
-                case "ForAnyValue:" -> false;
-                default -> isNegated;
-            });
+            return Optional.of(
+                    switch (test.quantifier) {
+                        case "ForAllValues:" -> true;
+                        case "ForAnyValue:" -> false;
+                        default -> isNegated;
+                    });
         }
         int found = 0;
         for (String value : given) {
@@ -106,18 +107,22 @@ record LiteralPolicy(List<Rule> rules) {
             found += isWanted ? 1 : 0;
         }
         int others = given.size() - found;
-        return Optional.of(switch (test.quantifier) {
-            case "ForAllValues:" -> isNegated ? found == 0 : others == 0;
-            case "ForAnyValue:" -> isNegated ? others > 0 : found > 0;
-            default -> isNegated ? found == 0 : found > 0;
-        });
+        return Optional.of(
+                switch (test.quantifier) {
+                    case "ForAllValues:" -> isNegated ? found == 0 : others == 0;
+                    case "ForAnyValue:" -> isNegated ? others > 0 : found > 0;
+                    default -> isNegated ? found == 0 : found > 0;
+                });
     }
 
     private static boolean compares(String operator, List<PatternChar> wanted, String given) {
-        String text = wanted.stream().map(patternChar -> String.valueOf(patternChar.character)).collect(Collectors.joining());
+        String text = wanted.stream()
+                .map(patternChar -> String.valueOf(patternChar.character))
+                .collect(Collectors.joining());
         return switch (operator) {
             case "StringEquals" -> text.equals(given);
-            case "StringEqualsIgnoreCase", "Bool" -> text.toLowerCase(Locale.ROOT).equals(given.toLowerCase(Locale.ROOT));
+            case "StringEqualsIgnoreCase", "Bool" ->
+                text.toLowerCase(Locale.ROOT).equals(given.toLowerCase(Locale.ROOT));
             case "StringLike" -> matches(wanted, given);
             case "ArnEquals", "ArnLike" -> matchesArn(wanted, given);
             case "IpAddress" -> contains(text, given);
@@ -172,7 +177,9 @@ record LiteralPolicy(List<Rule> rules) {
     }
 
     private static List<PatternChar> patternChars(String pattern) {
-        return pattern.chars().mapToObj(each -> new PatternChar((char) each, each == '*' || each == '?')).toList();
+        return pattern.chars()
+                .mapToObj(each -> new PatternChar((char) each, each == '*' || each == '?'))
+                .toList();
     }
 
     /** Substitutes variables, whose values are never treated as wildcards. Returns empty if a variable has no value. */
@@ -190,7 +197,8 @@ record LiteralPolicy(List<Rule> rules) {
             at = end + 1;
             int comma = name.indexOf(", ");
             String value = comma < 0 ? null : name.substring(comma + 3, name.length() - 1);
-            List<String> given = request.keys.getOrDefault((comma < 0 ? name : name.substring(0, comma)).toLowerCase(Locale.ROOT), List.of());
+            List<String> given = request.keys.getOrDefault(
+                    (comma < 0 ? name : name.substring(0, comma)).toLowerCase(Locale.ROOT), List.of());
             if (given.size() == 1) value = given.getFirst();
             if (name.length() == 1) value = name;
             if (value == null) return Optional.empty();
@@ -203,7 +211,10 @@ record LiteralPolicy(List<Rule> rules) {
         if (pattern.isEmpty()) return text.isEmpty();
         PatternChar first = pattern.getFirst();
         List<PatternChar> rest = pattern.subList(1, pattern.size());
-        if (first.isWildcard && first.character == '*') return matches(rest, text) || !text.isEmpty() && matches(pattern, text.substring(1));
-        return !text.isEmpty() && (first.isWildcard || first.character == text.charAt(0)) && matches(rest, text.substring(1));
+        if (first.isWildcard && first.character == '*')
+            return matches(rest, text) || !text.isEmpty() && matches(pattern, text.substring(1));
+        return !text.isEmpty()
+                && (first.isWildcard || first.character == text.charAt(0))
+                && matches(rest, text.substring(1));
     }
 }

@@ -27,13 +27,17 @@ class AuthorizationCodeFlowTest {
             String url = "http://127.0.0.1:" + provider.getAddress().getPort();
             WebDocuments site = address -> """
                     {"issuer": "%1$s", "authorization_endpoint": "%1$s/login", "token_endpoint": "%1$s/token"}""".formatted(url);
-            AuthorizationCodeFlow flow = new AuthorizationCodeFlow(site, new ProviderTokens(site, InstantSource.system()));
+            AuthorizationCodeFlow flow =
+                    new AuthorizationCodeFlow(site, new ProviderTokens(site, InstantSource.system()));
             Client client = new Client(url, "kelp", () -> "secret", "openid");
             status[0] = 400;
-            assertThatThrownBy(() -> flow.renew(client, "renewal")).isInstanceOf(TokenException.class).hasMessageContaining("some_reason");
+            assertThatThrownBy(() -> flow.renew(client, "renewal"))
+                    .isInstanceOf(TokenException.class)
+                    .hasMessageContaining("some_reason");
             for (int busy : new int[] {429, 503}) {
                 status[0] = busy;
-                assertThatThrownBy(() -> flow.renew(client, "renewal")).isInstanceOf(IOException.class)
+                assertThatThrownBy(() -> flow.renew(client, "renewal"))
+                        .isInstanceOf(IOException.class)
                         .hasMessageContaining("status " + busy);
             }
         } finally {

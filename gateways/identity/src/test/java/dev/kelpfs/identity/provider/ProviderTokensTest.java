@@ -21,30 +21,43 @@ import org.junit.jupiter.api.Test;
 
 /** Tests provider key rotation and temporary provider outages. */
 class ProviderTokensTest {
-    private static final IdentityProvider PROVIDER = new IdentityProvider("https://id.example.com", List.of("kelp"), Optional.empty());
+    private static final IdentityProvider PROVIDER =
+            new IdentityProvider("https://id.example.com", List.of("kelp"), Optional.empty());
 
     private final List<String> requestedPaths = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private Optional<String> keys = Optional.empty();
     private String jwksUri = "https://id.example.com/keys";
 
-    private final ProviderTokens tokens = new ProviderTokens(url -> {
-        requestedPaths.add(url.getPath());
-        if (keys.isEmpty()) throw new IOException("unreachable");
-        return url.getPath().equals("/.well-known/openid-configuration") ? "{\"jwks_uri\": \"" + jwksUri + "\"}" : keys.get();
-    }, () -> now);
+    private final ProviderTokens tokens = new ProviderTokens(
+            url -> {
+                requestedPaths.add(url.getPath());
+                if (keys.isEmpty()) throw new IOException("unreachable");
+                return url.getPath().equals("/.well-known/openid-configuration")
+                        ? "{\"jwks_uri\": \"" + jwksUri + "\"}"
+                        : keys.get();
+            },
+            () -> now);
 
     private static ECKey key(String id) throws Exception {
         return new ECKeyGenerator(Curve.P_256).keyID(id).generate();
     }
 
     private String outcome(ECKey key) throws Exception {
-        SignedJWT token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
-                new JWTClaimsSet.Builder().issuer(PROVIDER.issuer()).subject("anna").claim("azp", "kelp")
-                        .expirationTime(Date.from(now.plusSeconds(60))).build());
+        SignedJWT token = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
+                new JWTClaimsSet.Builder()
+                        .issuer(PROVIDER.issuer())
+                        .subject("anna")
+                        .claim("azp", "kelp")
+                        .expirationTime(Date.from(now.plusSeconds(60)))
+                        .build());
         token.sign(new ECDSASigner(key));
         try {
-            return tokens.check(token.serialize(), issuer -> Optional.of(PROVIDER).filter(known -> known.issuer().equals(issuer)))
+            return tokens.check(
+                            token.serialize(),
+                            issuer -> Optional.of(PROVIDER)
+                                    .filter(known -> known.issuer().equals(issuer)))
                     .subject();
         } catch (TokenException rejected) {
             return rejected.problem().name();
@@ -76,13 +89,16 @@ class ProviderTokensTest {
 
         requestedPaths.clear();
         keys = Optional.of(new JWKSet(List.of(first, second)).toString());
-        assertThat(List.of(outcome(second), outcome(second), outcome(first))).containsExactly("INVALID", "INVALID", "anna");
+        assertThat(List.of(outcome(second), outcome(second), outcome(first)))
+                .containsExactly("INVALID", "INVALID", "anna");
         assertThat(requestedPaths).isEmpty();
         now = now.plusSeconds(11);
         assertThat(outcome(second)).isEqualTo("anna");
 
         keys = Optional.empty();
         now = now.plusSeconds(7200);
-        assertThat(List.of(outcome(first), outcome(second))).as("while the provider is down").containsExactly("anna", "anna");
+        assertThat(List.of(outcome(first), outcome(second)))
+                .as("while the provider is down")
+                .containsExactly("anna", "anna");
     }
 }

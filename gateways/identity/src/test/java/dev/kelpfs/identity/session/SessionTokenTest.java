@@ -11,10 +11,17 @@ import org.junit.jupiter.api.Test;
 
 class SessionTokenTest {
     private static final IamSessionKey KEY = key("k1", "0123456789abcdef0123456789abcdef");
-    private static final IamSession SESSION = IamSession.newBuilder().setKeyId("k1").setAccessKey("ASIAEXAMPLE").setName("sync").build();
+    private static final IamSession SESSION = IamSession.newBuilder()
+            .setKeyId("k1")
+            .setAccessKey("ASIAEXAMPLE")
+            .setName("sync")
+            .build();
 
     private static IamSessionKey key(String id, String secret) {
-        return IamSessionKey.newBuilder().setId(id).setSecret(ByteString.copyFromUtf8(secret)).build();
+        return IamSessionKey.newBuilder()
+                .setId(id)
+                .setSecret(ByteString.copyFromUtf8(secret))
+                .build();
     }
 
     /** Gateways running other releases must be able to read it. */
@@ -32,7 +39,9 @@ class SessionTokenTest {
         for (int i = 0; i < token.length; i++) {
             byte[] changed = token.clone();
             changed[i] ^= 1;
-            assertThat(SessionToken.read(Base64.getUrlEncoder().encodeToString(changed), List.of(KEY))).as("byte " + i).isEmpty();
+            assertThat(SessionToken.read(Base64.getUrlEncoder().encodeToString(changed), List.of(KEY)))
+                    .as("byte " + i)
+                    .isEmpty();
         }
         assertThat(SessionToken.read("", List.of(KEY))).isEmpty();
         assertThat(SessionToken.read("no Base64!", List.of(KEY))).isEmpty();

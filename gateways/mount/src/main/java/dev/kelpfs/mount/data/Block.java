@@ -36,7 +36,8 @@ final class Block {
      * @throws IllegalStateException if the count is zero, since the memory may have been reused
      */
     Block retain() {
-        if (refCount.getAndUpdate(now -> now == 0 ? 0 : now + 1) == 0) throw new IllegalStateException("block has already been released");
+        if (refCount.getAndUpdate(now -> now == 0 ? 0 : now + 1) == 0)
+            throw new IllegalStateException("block has already been released");
         return this;
     }
 

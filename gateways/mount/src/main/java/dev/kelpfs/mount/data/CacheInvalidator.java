@@ -29,6 +29,7 @@ public final class CacheInvalidator implements AutoCloseable {
      * Maximum refresh attempts for a file that is continuously written locally. Later accesses also query the filer.
      */
     private static final int MAX_REFRESH_ATTEMPTS = 3;
+
     private static final long OVERLAP_NANOS = 5_000_000_000L;
 
     private final MountContext mount;
@@ -59,7 +60,8 @@ public final class CacheInvalidator implements AutoCloseable {
                 if (position == 0) position = mount.remote().latestChange();
                 // Overlap on reconnect, because another filer may have received the events slightly later.
                 long from = isFirst ? position : position - OVERLAP_NANOS;
-                ChangeStream changes = mount.remote().follow(mount.nodes().path(mount.nodes().root()).orElseThrow(), from);
+                ChangeStream changes = mount.remote()
+                        .follow(mount.nodes().path(mount.nodes().root()).orElseThrow(), from);
                 isFirst = false;
                 stream = changes;
                 mount.freshness().follow(true);
@@ -69,7 +71,10 @@ public final class CacheInvalidator implements AutoCloseable {
                     position = Math.max(position, next.get().getTsNs());
                 }
             } catch (FilerException failed) {
-                if (!isClosed) LOG.warn("change subscription lost; caching for one second only until the filer is reachable: {}", failed.getMessage());
+                if (!isClosed)
+                    LOG.warn(
+                            "change subscription lost; caching for one second only until the filer is reachable: {}",
+                            failed.getMessage());
             } catch (IOException | RuntimeException failed) {
                 LOG.error("failed to apply a remote change; restarting the subscription", failed);
             }
@@ -94,7 +99,9 @@ public final class CacheInvalidator implements AutoCloseable {
         mount.freshness().recordRemoteChange();
         String from = event.getDirectory();
         String to = change.getNewParentPath().isEmpty() ? from : change.getNewParentPath();
-        boolean isInPlace = change.hasOldEntry() && change.hasNewEntry() && from.equals(to)
+        boolean isInPlace = change.hasOldEntry()
+                && change.hasNewEntry()
+                && from.equals(to)
                 && change.getOldEntry().getName().equals(change.getNewEntry().getName());
         if (isInPlace) {
             update(to, change.getNewEntry());
@@ -105,8 +112,12 @@ public final class CacheInvalidator implements AutoCloseable {
         if (change.hasOldEntry() && directory.isPresent()) {
             String name = change.getOldEntry().getName();
             long inode = mount.attributes().of(change.getOldEntry()).inode();
-            boolean isUsed = mount.nodes().isDisplaced(inode) || mount.nodes().find(directory.get(), name)
-                    .filter(node -> node.attributes().isDirectory() || files.find(node).isPresent()).isPresent();
+            boolean isUsed = mount.nodes().isDisplaced(inode)
+                    || mount.nodes()
+                            .find(directory.get(), name)
+                            .filter(node -> node.attributes().isDirectory()
+                                    || files.find(node).isPresent())
+                            .isPresent();
             if (change.hasNewEntry() && newDirectory.isEmpty() && isUsed) {
                 moveTo(to, directory.get(), name, change.getNewEntry().getName(), inode);
                 invalidate(directory.get(), name);
@@ -114,13 +125,19 @@ public final class CacheInvalidator implements AutoCloseable {
             }
             // A locally open file keeps its node, so that writes go to its new path.
             if (change.hasNewEntry() && newDirectory.isPresent()) {
-                move(directory.get(), name, newDirectory.get(), change.getNewEntry().getName(), inode);
+                move(
+                        directory.get(),
+                        name,
+                        newDirectory.get(),
+                        change.getNewEntry().getName(),
+                        inode);
             } else {
                 mount.nodes().removeFile(directory.get(), name, inode);
             }
             invalidate(directory.get(), name);
         }
-        if (change.hasNewEntry() && newDirectory.isPresent()) invalidate(newDirectory.get(), change.getNewEntry().getName());
+        if (change.hasNewEntry() && newDirectory.isPresent())
+            invalidate(newDirectory.get(), change.getNewEntry().getName());
     }
 
     /** Moves an open file or a directory into a directory that the kernel has not looked up. */
@@ -130,13 +147,17 @@ public final class CacheInvalidator implements AutoCloseable {
             Inode directory = mount.nodes().root();
             String top = mount.nodes().path(directory).orElse("/");
             boolean isInside = top.equals("/") || path.startsWith(top + "/");
-            String[] names = isInside ? path.substring(top.equals("/") ? 0 : top.length()).split("/") : new String[0];
+            String[] names = isInside
+                    ? path.substring(top.equals("/") ? 0 : top.length()).split("/")
+                    : new String[0];
             StringBuilder at = new StringBuilder(top.equals("/") ? "" : top);
             for (String each : names) {
                 if (each.isEmpty()) continue;
-                Optional<Entry> entry = mount.remote().find(at.append('/').append(each).toString());
+                Optional<Entry> entry =
+                        mount.remote().find(at.append('/').append(each).toString());
                 if (entry.isEmpty()) return;
-                directory = mount.nodes().lookup(directory, each, mount.attributes().of(entry.get()));
+                directory =
+                        mount.nodes().lookup(directory, each, mount.attributes().of(entry.get()));
                 lookedUp.add(directory);
             }
             if (isInside) move(from, name, directory, newName, inode);
@@ -157,11 +178,17 @@ public final class CacheInvalidator implements AutoCloseable {
         mount.renames().readLock().lock();
         try {
             if (isAt(from, name, inode)) return;
-            boolean isLocal = mount.nodes().find(from, name).filter(node -> node.attributes().inode() == inode).isPresent();
+            boolean isLocal = mount.nodes()
+                    .find(from, name)
+                    .filter(node -> node.attributes().inode() == inode)
+                    .isPresent();
             // If it has no local name, it may have been deleted since.
             if (!isLocal && !isAt(to, newName, inode)) return;
-            Optional<Inode> other = mount.nodes().find(to, newName).filter(node -> node.attributes().inode() != inode);
-            if (other.isPresent() && isAt(to, newName, other.get().attributes().inode())) mount.nodes().removeFile(from, name, inode);
+            Optional<Inode> other = mount.nodes()
+                    .find(to, newName)
+                    .filter(node -> node.attributes().inode() != inode);
+            if (other.isPresent() && isAt(to, newName, other.get().attributes().inode()))
+                mount.nodes().removeFile(from, name, inode);
             else mount.nodes().moveFile(from, name, to, newName, inode);
         } finally {
             mount.renames().readLock().unlock();
@@ -172,7 +199,8 @@ public final class CacheInvalidator implements AutoCloseable {
         Optional<String> path = mount.nodes().path(directory);
         if (path.isEmpty()) return false;
         Optional<Entry> there = mount.remote().find(path.get().equals("/") ? "/" + name : path.get() + "/" + name);
-        return there.filter(entry -> mount.attributes().of(entry).inode() == inode).isPresent();
+        return there.filter(entry -> mount.attributes().of(entry).inode() == inode)
+                .isPresent();
     }
 
     private void invalidate(Inode directory, String name) {
@@ -186,7 +214,8 @@ public final class CacheInvalidator implements AutoCloseable {
     private void update(String directory, Entry received) throws IOException {
         Optional<Inode> parent = mount.nodes().find(directory);
         Optional<Inode> known = parent.flatMap(there -> mount.nodes().find(there, received.getName()));
-        if (known.isEmpty()) known = mount.nodes().findLinked(received.getAttributes().getInode());
+        if (known.isEmpty())
+            known = mount.nodes().findLinked(received.getAttributes().getInode());
         if (known.isEmpty()) {
             // A listing in progress may contain the old version.
             parent.ifPresent(there -> mount.freshness().nameChanged(there, received.getName()));
@@ -226,7 +255,8 @@ public final class CacheInvalidator implements AutoCloseable {
         for (int i = 0; i < MAX_REFRESH_ATTEMPTS && !file.hasChanges(); i++) {
             mark = mount.freshness().mark();
             Optional<String> path = mount.nodes().path(node);
-            Optional<Entry> current = path.isEmpty() ? Optional.empty() : mount.remote().find(path.get());
+            Optional<Entry> current =
+                    path.isEmpty() ? Optional.empty() : mount.remote().find(path.get());
             if (current.isEmpty() || mount.attributes().of(current.get()).inode() != seen.inode()) return;
             file.refresh(current.get(), mount.attributes().of(current.get()), mark);
             if (!mount.freshness().isChangedSince(node, mark)) return;

@@ -19,7 +19,12 @@ final class ChangedChunks {
         for (FileChunk chunk : entry.getChunksList()) {
             latest = Math.max(latest, chunk.getModifiedTsNs());
             if (chunk.getOffset() >= truncateTo) continue;
-            all.addChunks(chunk.getOffset() + chunk.getSize() <= truncateTo ? chunk : chunk.toBuilder().setSize(truncateTo - chunk.getOffset()).build());
+            all.addChunks(
+                    chunk.getOffset() + chunk.getSize() <= truncateTo
+                            ? chunk
+                            : chunk.toBuilder()
+                                    .setSize(truncateTo - chunk.getOffset())
+                                    .build());
         }
         for (FileChunk chunk : added) {
             latest = Math.max(latest + 1, chunk.getModifiedTsNs());

@@ -34,7 +34,8 @@ record ChunkRangeIndex(Entry file, boolean isOrdered) {
             else high = middle;
         }
         Entry.Builder part = Entry.newBuilder().setName(file.getName());
-        for (int i = first; i < file.getChunksCount() && file.getChunks(i).getOffset() < to; i++) part.addChunks(file.getChunks(i));
+        for (int i = first; i < file.getChunksCount() && file.getChunks(i).getOffset() < to; i++)
+            part.addChunks(file.getChunks(i));
         return part.build();
     }
 }

@@ -12,11 +12,16 @@ public final class ContentStamp {
 
     /** Returns the fingerprint of an entry, which is never 0. */
     public static long of(Entry entry) {
-        long stamp = entry.getAttributes().getInode() * 31 + entry.getAttributes().getFileSize();
+        long stamp =
+                entry.getAttributes().getInode() * 31 + entry.getAttributes().getFileSize();
         for (FileChunk chunk : entry.getChunksList()) {
-            stamp = stamp * 0x9E3779B97F4A7C15L + chunk.getFileId().hashCode() + chunk.getOffset() * 31 + chunk.getSize();
+            stamp = stamp * 0x9E3779B97F4A7C15L
+                    + chunk.getFileId().hashCode()
+                    + chunk.getOffset() * 31
+                    + chunk.getSize();
         }
-        if (!entry.getContent().isEmpty()) stamp = stamp * 31 + entry.getContent().hashCode();
+        if (!entry.getContent().isEmpty())
+            stamp = stamp * 31 + entry.getContent().hashCode();
         return stamp == 0 ? 1 : stamp;
     }
 }

@@ -110,7 +110,8 @@ final class DirtySegments {
         if (segments.isEmpty()) return List.of();
         Long initialCapacity = segments.floorKey(from);
         List<Segment> found = new ArrayList<>();
-        for (Segment segment : segments.subMap(initialCapacity == null ? from : initialCapacity, to).values()) {
+        for (Segment segment : segments.subMap(initialCapacity == null ? from : initialCapacity, to)
+                .values()) {
             if (segment.end() > from) found.add(segment);
         }
         return found;

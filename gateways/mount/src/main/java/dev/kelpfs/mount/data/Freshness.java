@@ -24,6 +24,7 @@ public final class Freshness {
     private volatile long epoch;
     /** Recent local changes, by node ID. */
     private final RecentChanges<Long> localChanges = new RecentChanges<>(HISTORY_NANOS);
+
     private final RecentChanges<Long> remoteChanges = new RecentChanges<>(HISTORY_NANOS);
     private final RecentChanges<Name> names = new RecentChanges<>(HISTORY_NANOS);
 
@@ -72,7 +73,9 @@ public final class Freshness {
 
     /** Returns whether a node may have changed since the mark, which makes the filer's response stale. */
     public boolean isChangedSince(Inode node, Mark mark) {
-        return localChanges.isLater(node.id(), mark.nanos) || remoteChanges.isLater(node.id(), mark.nanos) || isBeyondHistory(mark);
+        return localChanges.isLater(node.id(), mark.nanos)
+                || remoteChanges.isLater(node.id(), mark.nanos)
+                || isBeyondHistory(mark);
     }
 
     /** Returns whether, since the mark, a name may have been rebound to another file or its file has changed. */

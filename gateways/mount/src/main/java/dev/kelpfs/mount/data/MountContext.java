@@ -23,8 +23,17 @@ import java.util.function.Consumer;
  * @param contentReplaced asynchronously invalidates a file's content in the kernel
  */
 public record MountContext(
-        ClusterFiles remote, InodeTable nodes, AttributeMapping attributes, ReadWriteLock renames, InstantSource clock, Ticker ticker,
-        Freshness freshness, NodeLog log, Executor threads, int chunkBytes, Consumer<Inode> contentReplaced) {
+        ClusterFiles remote,
+        InodeTable nodes,
+        AttributeMapping attributes,
+        ReadWriteLock renames,
+        InstantSource clock,
+        Ticker ticker,
+        Freshness freshness,
+        NodeLog log,
+        Executor threads,
+        int chunkBytes,
+        Consumer<Inode> contentReplaced) {
 
     /** Returns the current time in nanoseconds since the epoch. */
     public long now() {

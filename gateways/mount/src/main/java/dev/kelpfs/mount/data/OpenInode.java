@@ -52,6 +52,7 @@ public final class OpenInode {
     private final Deque<SegmentUpload> uploads = new ArrayDeque<>();
     /** Chunks that are uploaded but not yet committed to the filer. */
     private final List<FileChunk> added = new ArrayList<>();
+
     private final Set<VolumeId> unsynced = new HashSet<>();
     /** The entry as stored on the filer. */
     private Entry entry;
@@ -59,14 +60,17 @@ public final class OpenInode {
     private volatile EntryModification.@Nullable Builder pending;
     /** {@code entry} plus the chunks in {@code added}; null if it must be recomputed. */
     private @Nullable Entry stored;
+
     private final WriteMemory memory;
     /** Bytes charged to the write memory. Guarded by {@code lock}. */
     private volatile long heldBytes;
+
     private long size;
     /** The file's chunks, if the filer has removed its last link and left their cleanup to this mount. */
     private List<FileChunk> orphaned = List.of();
     /** Whether the failure to commit all current changes has been reported to an application. */
     private boolean isReported;
+
     private boolean isLocked;
     /** The file's current record in the node log. */
     private @Nullable KnownNode recorded;
@@ -136,7 +140,8 @@ public final class OpenInode {
     void record() throws IOException {
         if (!lock.tryLock()) return;
         try {
-            Optional<KnownNode> known = pending == null && !isLocked ? mount.nodes().known(node) : Optional.empty();
+            Optional<KnownNode> known =
+                    pending == null && !isLocked ? mount.nodes().known(node) : Optional.empty();
             if (known.isEmpty() || known.get().hasSameLocation(recorded)) return;
             mount.log().add(List.of(known.get()));
             recorded = known.get();
@@ -214,7 +219,8 @@ public final class OpenInode {
 
     private void replaceEntry(Entry current, FileAttributes seen) {
         // Keep the read-ahead data if it is still valid.
-        if (!current.getChunksList().equals(entry.getChunksList()) || !current.getContent().equals(entry.getContent())) stored = null;
+        if (!current.getChunksList().equals(entry.getChunksList())
+                || !current.getContent().equals(entry.getContent())) stored = null;
         entry = current;
         size = seen.size();
     }
@@ -240,7 +246,8 @@ public final class OpenInode {
             return;
         }
         ByteBuffer part = to.reserve(source.count);
-        boolean isInMemory = source.inMemory.stream().anyMatch(each -> each.start <= offset && each.end() >= offset + source.count);
+        boolean isInMemory =
+                source.inMemory.stream().anyMatch(each -> each.start <= offset && each.end() >= offset + source.count);
         if (!isInMemory) reads.read(source.stored, source.size, offset, source.count, new CopyingReadResponse(part));
         for (Segment segment : source.inMemory) segment.copyTo(part, offset);
     }
@@ -293,7 +300,7 @@ public final class OpenInode {
             }
             boolean wasAppending = pending != null && pending.hasAppendedAt();
             boolean hasOtherData = pending != null && !wasAppending && (pending.hasCutTo() || hasNewData());
-            if ((wasAppending && !appends) || (appends && hasOtherData) ) commit(false);
+            if ((wasAppending && !appends) || (appends && hasOtherData)) commit(false);
             moveInlineContentToChunk();
             long at = appends ? size : offset;
             EntryModification.Builder change = pending();
@@ -375,7 +382,8 @@ public final class OpenInode {
             EntryModification.Builder change = pending();
             if (changed < size) {
                 dirty.truncate(changed);
-                change.setCutTo(change.hasCutTo() ? Math.min(change.getCutTo(), changed) : changed).clearLeastSize();
+                change.setCutTo(change.hasCutTo() ? Math.min(change.getCutTo(), changed) : changed)
+                        .clearLeastSize();
                 if (changed == 0) entry = entry.toBuilder().clearContent().build();
             }
             change.setLeastSize(changed);
@@ -415,7 +423,9 @@ public final class OpenInode {
     }
 
     private void commit(String path, boolean durable) throws IOException {
-        boolean isSmall = uploads.isEmpty() && dirty.bytes() <= MAX_INLINE_BYTES && mount.remote().followsRules();
+        boolean isSmall = uploads.isEmpty()
+                && dirty.bytes() <= MAX_INLINE_BYTES
+                && mount.remote().followsRules();
         if (!isSmall) {
             upload(dirty.all(), durable);
             dirty.clear();
@@ -426,11 +436,15 @@ public final class OpenInode {
             unsynced.clear();
         }
         EntryModification.Builder change = (pending == null ? EntryModification.newBuilder() : pending.clone())
-                .setPath(path).setInode(entry.getAttributes().getInode()).setDurable(durable).addAllChunks(added);
+                .setPath(path)
+                .setInode(entry.getAttributes().getInode())
+                .setDurable(durable)
+                .addAllChunks(added);
         for (Segment segment : dirty.all()) addPiece(segment, change, durable);
         Freshness.Mark mark = mount.freshness().mark();
         Entry current = mount.remote().modify(change);
-        if (!durable) current.getChunksList().forEach(chunk -> ChunkIds.of(chunk).ifPresent(id -> unsynced.add(id.volume())));
+        if (!durable)
+            current.getChunksList().forEach(chunk -> ChunkIds.of(chunk).ifPresent(id -> unsynced.add(id.volume())));
         FileAttributes seen = mount.attributes().of(current);
         int ours = change.getChunksCount() + change.getPiecesCount();
         boolean isAsWritten = seen.size() == size && isWithin(current.getChunksList(), ours, entry.getChunksList());
@@ -460,7 +474,8 @@ public final class OpenInode {
 
     private void upload(List<Segment> segments, boolean synced) throws IOException {
         String path = mount.nodes().path(node).orElse("/");
-        for (Segment segment : segments) uploads.add(SegmentUpload.start(path, segment, synced, mount.remote(), mount.threads()));
+        for (Segment segment : segments)
+            uploads.add(SegmentUpload.start(path, segment, synced, mount.remote(), mount.threads()));
     }
 
     /**
@@ -472,7 +487,9 @@ public final class OpenInode {
         return locked(() -> {
             collectFinishedUploads();
             EntryModification.Builder change = (pending == null ? EntryModification.newBuilder() : pending.clone())
-                    .setPath(path).setInode(entry.getAttributes().getInode()).addAllChunks(added);
+                    .setPath(path)
+                    .setInode(entry.getAttributes().getInode())
+                    .addAllChunks(added);
             for (SegmentUpload upload : uploads) addPiece(upload.segment, change, false);
             for (Segment segment : dirty.all()) addPiece(segment, change, false);
             return change.build();
@@ -485,7 +502,10 @@ public final class OpenInode {
     }
 
     private void addPiece(Segment segment, EntryModification.Builder change, boolean durable) {
-        change.addPieces(ContentPiece.newBuilder().setOffset(segment.start).setSynced(durable).setModifiedTsNs(mount.now())
+        change.addPieces(ContentPiece.newBuilder()
+                .setOffset(segment.start)
+                .setSynced(durable)
+                .setModifiedTsNs(mount.now())
                 .setContent(UnsafeByteOperations.unsafeWrap(segment.content, 0, segment.length)));
     }
 

@@ -150,7 +150,8 @@ public final class OpenInodes {
     }
 
     private boolean isUnused(Opened opened) {
-        boolean isClosed = opened.isAdopted ? opened.isClosed && mount.nodes().isOnlyPinned(opened.node) : opened.openCount == 0;
+        boolean isClosed =
+                opened.isAdopted ? opened.isClosed && mount.nodes().isOnlyPinned(opened.node) : opened.openCount == 0;
         return isClosed && !opened.hasFailedCommit;
     }
 
@@ -177,12 +178,14 @@ public final class OpenInodes {
      */
     public void requireStorable() throws IOException {
         if (unstored.hasLeftovers()) {
-            throw new IOException("writes saved in " + unstored.directory() + " have not been committed to the cluster yet; rejecting new writes until they are");
+            throw new IOException("writes saved in " + unstored.directory()
+                    + " have not been committed to the cluster yet; rejecting new writes until they are");
         }
         synchronized (files) {
             for (Opened opened : files.values()) {
                 if (!opened.hasFailedCommit) continue;
-                throw new IOException(mount.nodes().path(opened.node).orElse("a file") + " has not been committed to the cluster yet; rejecting new writes until it is");
+                throw new IOException(mount.nodes().path(opened.node).orElse("a file")
+                        + " has not been committed to the cluster yet; rejecting new writes until it is");
             }
         }
     }
@@ -198,8 +201,11 @@ public final class OpenInodes {
         try {
             List<OpenInode> largest;
             synchronized (files) {
-                largest = files.values().stream().map(opened -> opened.file).filter(file -> file.heldBytes() > 0)
-                        .sorted(Comparator.comparingLong(OpenInode::heldBytes).reversed()).toList();
+                largest = files.values().stream()
+                        .map(opened -> opened.file)
+                        .filter(file -> file.heldBytes() > 0)
+                        .sorted(Comparator.comparingLong(OpenInode::heldBytes).reversed())
+                        .toList();
             }
             for (OpenInode file : largest) {
                 if (!writeMemory.isFull()) return;
@@ -279,7 +285,8 @@ public final class OpenInodes {
 
     private void dropData(Inode node, OpenInode file) throws IOException {
         String root = mount.nodes().path(mount.nodes().root()).orElse("/");
-        String unused = (root.equals("/") ? "" : root) + "/.closed-" + Long.toUnsignedString(node.id()) + "-" + mount.now();
+        String unused =
+                (root.equals("/") ? "" : root) + "/.closed-" + Long.toUnsignedString(node.id()) + "-" + mount.now();
         mount.remote().dropData(unused, file.close());
     }
 
@@ -296,8 +303,11 @@ public final class OpenInodes {
             Optional<String> path = mount.nodes().path(opened.node);
             if (Failures.errno(failed) == Errno.EIO && path.isPresent()) {
                 unstored.save(opened.file.storedStamp(), opened.file.unstored(path.get()));
-                LOG.error("failed to commit {}; the writes are saved in {} and will be retried continuously, even" + " after a restart",
-                        path.get(), unstored.directory());
+                LOG.error(
+                        "failed to commit {}; the writes are saved in {} and will be retried continuously, even"
+                                + " after a restart",
+                        path.get(),
+                        unstored.directory());
                 synchronized (files) {
                     opened.hasFailedCommit = true;
                 }
@@ -310,13 +320,17 @@ public final class OpenInodes {
     public void retryFailedCommits() {
         List<Opened> waiting;
         synchronized (files) {
-            waiting = files.values().stream().filter(opened -> opened.hasFailedCommit).toList();
+            waiting = files.values().stream()
+                    .filter(opened -> opened.hasFailedCommit)
+                    .toList();
         }
         for (Opened opened : waiting) {
             try {
                 opened.file.commit(false);
                 unstored.remove(opened.node.attributes().inode());
-                LOG.info("committed {} after retrying", mount.nodes().path(opened.node).orElse("a deleted file"));
+                LOG.info(
+                        "committed {} after retrying",
+                        mount.nodes().path(opened.node).orElse("a deleted file"));
                 synchronized (files) {
                     opened.hasFailedCommit = false;
                 }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadAhead {
     /** Maximum number of blocks to prefetch. The window starts at one and doubles while reads stay sequential. */
     private static final int MAX_AHEAD = 8;
+
     private static final int NEAR_BLOCKS = 2;
 
     private final StoredBytes remote;
@@ -28,6 +29,7 @@ final class ReadAhead {
     private final BlockPool memory;
     /** Cached blocks by index. Each is retained until it is removed. */
     private final Map<Long, Block> blocks = new HashMap<>();
+
     private @Nullable ChunkRangeIndex source;
     private long next;
     private long current;
@@ -107,7 +109,8 @@ final class ReadAhead {
         else if (index > current) ahead = Math.min(MAX_AHEAD, ahead * 2);
         current = isNear ? Math.max(index, current) : index;
         if (at > 0) {
-            for (long more = index + 1; more <= index + ahead && more * BLOCK_BYTES < size; more++) start(content, size, more);
+            for (long more = index + 1; more <= index + ahead && more * BLOCK_BYTES < size; more++)
+                start(content, size, more);
         }
         blocks.entrySet().removeIf(old -> {
             boolean isRead = old.getKey() < current - NEAR_BLOCKS;

@@ -24,7 +24,8 @@ final class RecentChanges<K> {
         synchronized (times) {
             times.remove(changed);
             times.put(changed, nowNanos);
-            for (Iterator<Long> oldest = times.values().iterator(); nowNanos - oldest.next() >= retentionNanos; ) oldest.remove();
+            for (Iterator<Long> oldest = times.values().iterator(); nowNanos - oldest.next() >= retentionNanos; )
+                oldest.remove();
         }
     }
 

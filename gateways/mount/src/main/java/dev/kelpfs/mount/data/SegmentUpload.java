@@ -35,14 +35,18 @@ final class SegmentUpload {
 
     private static CompletableFuture<FileChunk> begin(
             String path, Segment segment, boolean synced, ClusterFiles remote, Executor threads) {
-        return CompletableFuture.supplyAsync(() -> {
-            byte[] content = segment.content.length == segment.length ? segment.content : Arrays.copyOf(segment.content, segment.length);
-            try {
-                return remote.store(path, content, segment.start, synced);
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
-        }, threads);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    byte[] content = segment.content.length == segment.length
+                            ? segment.content
+                            : Arrays.copyOf(segment.content, segment.length);
+                    try {
+                        return remote.store(path, content, segment.start, synced);
+                    } catch (IOException failed) {
+                        throw new UncheckedIOException(failed);
+                    }
+                },
+                threads);
     }
 
     boolean isStored() {

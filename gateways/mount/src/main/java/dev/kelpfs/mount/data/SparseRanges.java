@@ -2,10 +2,10 @@ package dev.kelpfs.mount.data;
 
 import dev.kelpfs.chunks.VisibleChunks;
 import dev.kelpfs.chunks.VisibleChunks.Extent;
-import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.ErrnoException;
+import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FileChunk;
 import java.util.List;
 
 /** Finds data and holes in a file, for {@code SEEK_DATA} and {@code SEEK_HOLE}. Stateless. */

@@ -80,8 +80,12 @@ public final class WriteSpool {
         disk.delete(written);
         try (DiskFile out = disk.open(written, Disk.Open.CREATE_NEW)) {
             disk.setPermissions(written, 0600);
-            out.write(new ByteBuffer[] {
-                    ByteBuffer.allocate(Long.BYTES).putLong(0, stamp), change.toByteString().asReadOnlyByteBuffer()}, 0);
+            out.write(
+                    new ByteBuffer[] {
+                        ByteBuffer.allocate(Long.BYTES).putLong(0, stamp),
+                        change.toByteString().asReadOnlyByteBuffer()
+                    },
+                    0);
             out.sync();
         }
         disk.rename(written, file);
@@ -125,7 +129,8 @@ public final class WriteSpool {
         EntryModification change = EntryModification.parseFrom(content);
         try {
             Optional<Entry> now = mount.remote().find(change.getPath());
-            boolean isUnchanged = now.isPresent() && now.get().getAttributes().getInode() == change.getInode()
+            boolean isUnchanged = now.isPresent()
+                    && now.get().getAttributes().getInode() == change.getInode()
                     && (change.hasAppendedAt() || ContentStamp.of(now.get()) == stamp);
             if (isUnchanged) mount.remote().modify(withChunks(change, change.getPath(), mount));
             else storeConflictCopy(change, mount);
@@ -146,14 +151,24 @@ public final class WriteSpool {
         Entry.Builder created = Entry.newBuilder();
         created.getAttributesBuilder().setFileMode(0600).setInode(change.getInode() ^ 1);
         mount.remote().create(path, created.build());
-        mount.remote().modify(withChunks(change, path, mount).clearInode().clearCutTo().clearAppendedAt());
-        LOG.warn("{} was changed by another client while local writes were pending; saved them as {}", change.getPath(), path);
+        mount.remote()
+                .modify(withChunks(change, path, mount)
+                        .clearInode()
+                        .clearCutTo()
+                        .clearAppendedAt());
+        LOG.warn(
+                "{} was changed by another client while local writes were pending; saved them as {}",
+                change.getPath(),
+                path);
     }
 
     /** Uploads the pieces as chunks if they are too large to send inline with the change. */
-    private static EntryModification.Builder withChunks(EntryModification change, String path, MountContext mount) throws IOException {
+    private static EntryModification.Builder withChunks(EntryModification change, String path, MountContext mount)
+            throws IOException {
         EntryModification.Builder stored = change.toBuilder().setPath(path);
-        int bytes = change.getPiecesList().stream().mapToInt(piece -> piece.getContent().size()).sum();
+        int bytes = change.getPiecesList().stream()
+                .mapToInt(piece -> piece.getContent().size())
+                .sum();
         if (bytes <= MAX_INLINE_BYTES) return stored;
         stored.clearPieces();
         for (ContentPiece piece : change.getPiecesList()) {

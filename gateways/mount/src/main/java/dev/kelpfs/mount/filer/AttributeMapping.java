@@ -16,6 +16,7 @@ import java.util.List;
 public record AttributeMapping(IdMap users, IdMap groups) {
     /** Prefix under which extended attributes are stored in an entry. */
     public static final String EXTENDED = "xattr-";
+
     private static final int BLOCK_BYTES = 512;
 
     public FileAttributes of(Entry entry) {
@@ -26,9 +27,16 @@ public record AttributeMapping(IdMap users, IdMap groups) {
         long size = isDirectory ? 0 : isSymlink ? from.getSymlinkTargetBytes().size() : EntryContent.size(entry);
         long modified = nanos(from.getMtime(), from.getMtimeNs());
         return new FileAttributes(
-                inode(entry), mode, isDirectory ? 2 : Math.max(1, entry.getHardLinkCounter()), users.toLocal(from.getUid()),
-                groups.toLocal(from.getGid()), size, isSymlink ? 0 : blocks(entry, size), from.getRdev(),
-                from.getAtime() == 0 ? modified : nanos(from.getAtime(), from.getAtimeNs()), modified,
+                inode(entry),
+                mode,
+                isDirectory ? 2 : Math.max(1, entry.getHardLinkCounter()),
+                users.toLocal(from.getUid()),
+                groups.toLocal(from.getGid()),
+                size,
+                isSymlink ? 0 : blocks(entry, size),
+                from.getRdev(),
+                from.getAtime() == 0 ? modified : nanos(from.getAtime(), from.getAtimeNs()),
+                modified,
                 from.getCtime() == 0 ? modified : nanos(from.getCtime(), from.getCtimeNs()),
                 entry.getExtendedMap().keySet().stream().noneMatch(key -> key.startsWith(EXTENDED)));
     }
@@ -40,12 +48,18 @@ public record AttributeMapping(IdMap users, IdMap groups) {
      */
     public FileAttributes changed(FileAttributes before, EntryModificationOrBuilder change, long size) {
         return new FileAttributes(
-                before.inode(), change.hasFileMode() ? FileModes.ofEntry(change.getFileMode()) : before.mode(), before.links(),
+                before.inode(),
+                change.hasFileMode() ? FileModes.ofEntry(change.getFileMode()) : before.mode(),
+                before.links(),
                 change.hasUid() ? users.toLocal(change.getUid()) : before.uid(),
                 change.hasGid() ? groups.toLocal(change.getGid()) : before.gid(),
-                size, Math.max(before.blocks(), 0), before.device(), change.hasAccessedNs() ? change.getAccessedNs() : before.accessedNs(),
+                size,
+                Math.max(before.blocks(), 0),
+                before.device(),
+                change.hasAccessedNs() ? change.getAccessedNs() : before.accessedNs(),
                 change.hasModifiedNs() ? change.getModifiedNs() : before.modifiedNs(),
-                change.hasChangedNs() ? change.getChangedNs() : before.changedNs(), before.isPlain());
+                change.hasChangedNs() ? change.getChangedNs() : before.changedNs(),
+                before.isPlain());
     }
 
     /** Returns the inode number. Entries written by old filers have none, so one is derived from the name. */

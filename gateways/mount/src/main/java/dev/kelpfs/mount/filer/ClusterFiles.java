@@ -104,11 +104,17 @@ public final class ClusterFiles {
     public Created create(String path, Entry entry) throws IOException {
         MustWaitException.check();
         int slash = path.lastIndexOf('/');
-        EntryOutcome outcome = execute(() -> filer.conditionally().create(ConditionalCreate.newBuilder().setNeedsDirectory(true)
-                .setCreate(CreateEntryRequest.newBuilder().setDirectory(slash == 0 ? "/" : path.substring(0, slash))
-                        .setEntry(entry.toBuilder().setName(path.substring(slash + 1))).setOExcl(true).addSignatures(signature))
-                .build()));
-        if (outcome.getRefusal() == EntryRefusal.ENTRY_EXISTS && outcome.hasEntry()) return new Created(outcome.getEntry(), false);
+        EntryOutcome outcome = execute(() -> filer.conditionally()
+                .create(ConditionalCreate.newBuilder()
+                        .setNeedsDirectory(true)
+                        .setCreate(CreateEntryRequest.newBuilder()
+                                .setDirectory(slash == 0 ? "/" : path.substring(0, slash))
+                                .setEntry(entry.toBuilder().setName(path.substring(slash + 1)))
+                                .setOExcl(true)
+                                .addSignatures(signature))
+                        .build()));
+        if (outcome.getRefusal() == EntryRefusal.ENTRY_EXISTS && outcome.hasEntry())
+            return new Created(outcome.getEntry(), false);
         return new Created(Failures.requireAccepted(outcome).getEntry(), true);
     }
 
@@ -119,16 +125,22 @@ public final class ClusterFiles {
      */
     public Entry modify(EntryModification.Builder change) throws IOException {
         MustWaitException.check();
-        EntryModification sent = change.clearSignatures().addSignatures(signature).build();
-        return Failures.requireAccepted(execute(() -> filer.conditionally().modify(sent))).getEntry();
+        EntryModification sent =
+                change.clearSignatures().addSignatures(signature).build();
+        return Failures.requireAccepted(execute(() -> filer.conditionally().modify(sent)))
+                .getEntry();
     }
 
     /** Deletes a file or an empty directory. */
     public void delete(String path) throws IOException {
         MustWaitException.check();
         int slash = path.lastIndexOf('/');
-        boolean existed = filer.delete(DeleteEntryRequest.newBuilder().setDirectory(slash == 0 ? "/" : path.substring(0, slash))
-                .setName(path.substring(slash + 1)).setIsDeleteData(true).addSignatures(signature).build());
+        boolean existed = filer.delete(DeleteEntryRequest.newBuilder()
+                .setDirectory(slash == 0 ? "/" : path.substring(0, slash))
+                .setName(path.substring(slash + 1))
+                .setIsDeleteData(true)
+                .addSignatures(signature)
+                .build());
         if (!existed) throw new ErrnoException(Errno.ENOENT, path + " was deleted by another client");
     }
 
@@ -139,8 +151,13 @@ public final class ClusterFiles {
      */
     public void rename(String from, String to, boolean replaces) throws IOException {
         MustWaitException.check();
-        Failures.requireAccepted(execute(() -> filer.conditionally().rename(ConditionalRename.newBuilder()
-                .setFrom(from).setTo(to).setReplaces(replaces).addSignatures(signature).build())));
+        Failures.requireAccepted(execute(() -> filer.conditionally()
+                .rename(ConditionalRename.newBuilder()
+                        .setFrom(from)
+                        .setTo(to)
+                        .setReplaces(replaces)
+                        .addSignatures(signature)
+                        .build())));
     }
 
     /**
@@ -151,7 +168,8 @@ public final class ClusterFiles {
      */
     public Optional<Entry> deleteOpen(String path, Predicate<Entry> isOpen) throws IOException {
         return change(List.of(path), transaction -> {
-            Optional<Entry> last = Optional.of(require(transaction, path)).filter(existing -> existing.getHardLinkCounter() <= 1 && isOpen.test(existing));
+            Optional<Entry> last = Optional.of(require(transaction, path))
+                    .filter(existing -> existing.getHardLinkCounter() <= 1 && isOpen.test(existing));
             transaction.delete(path, last.isPresent());
             return last;
         });
@@ -163,10 +181,13 @@ public final class ClusterFiles {
      * @param nowNanos the file's new change time
      * @param isOpen see {@link #deleteOpen}
      */
-    public Optional<Entry> renameOverOpen(String from, String to, long nowNanos, Predicate<Entry> isOpen) throws IOException {
+    public Optional<Entry> renameOverOpen(String from, String to, long nowNanos, Predicate<Entry> isOpen)
+            throws IOException {
         return change(List.of(from, to), transaction -> {
             Entry file = require(transaction, from);
-            Optional<Entry> last = transaction.find(to).filter(existing -> existing.getHardLinkCounter() <= 1 && isOpen.test(existing));
+            Optional<Entry> last = transaction
+                    .find(to)
+                    .filter(existing -> existing.getHardLinkCounter() <= 1 && isOpen.test(existing));
             transaction.delete(to, last.isPresent());
             transaction.delete(from, true);
             transaction.put(to, changed(file, nowNanos));
@@ -207,9 +228,11 @@ public final class ClusterFiles {
     }
 
     private static Entry changed(Entry entry, long nowNanos) {
-        return entry.toBuilder().setAttributes(entry.getAttributes().toBuilder()
-                .setCtime(Math.floorDiv(nowNanos, EpochNanos.PER_SECOND))
-                .setCtimeNs((int) Math.floorMod(nowNanos, EpochNanos.PER_SECOND))).build();
+        return entry.toBuilder()
+                .setAttributes(entry.getAttributes().toBuilder()
+                        .setCtime(Math.floorDiv(nowNanos, EpochNanos.PER_SECOND))
+                        .setCtimeNs((int) Math.floorMod(nowNanos, EpochNanos.PER_SECOND)))
+                .build();
     }
 
     /**
@@ -218,7 +241,8 @@ public final class ClusterFiles {
      * @param newId the hard link ID to use if the file has only one link so far
      * @return the updated entry
      */
-    public Entry link(String existing, String name, ByteString newId, long nowSeconds, int nowNanos) throws IOException {
+    public Entry link(String existing, String name, ByteString newId, long nowSeconds, int nowNanos)
+            throws IOException {
         return change(List.of(existing, name), transaction -> {
             Entry file = require(transaction, existing);
             if (transaction.find(name).isPresent()) throw new ErrnoException(Errno.EEXIST, name + " already exists");
@@ -232,7 +256,9 @@ public final class ClusterFiles {
     }
 
     private static Entry require(Transaction transaction, String path) throws IOException {
-        return transaction.find(path).orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
+        return transaction
+                .find(path)
+                .orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
     }
 
     private <T> T change(List<String> paths, Transaction.Step<T> step) throws IOException {
@@ -262,7 +288,9 @@ public final class ClusterFiles {
             byte[] piece = new byte[Math.min(PIECE_BYTES, to.remaining())];
             while (to.hasRemaining()) {
                 int count = in.read(piece, 0, Math.min(piece.length, to.remaining()));
-                if (count < 0) throw new IOException("unexpected end of " + file.getName() + ": " + to.remaining() + " bytes missing");
+                if (count < 0)
+                    throw new IOException(
+                            "unexpected end of " + file.getName() + ": " + to.remaining() + " bytes missing");
                 to.put(piece, 0, count);
             }
         }
@@ -291,8 +319,11 @@ public final class ClusterFiles {
     /** Subscribes to other clients' changes under a path. */
     public ChangeStream follow(String path, long sinceNanos) {
         return filer.follow(SubscribeMetadataRequest.newBuilder()
-                .setClientName("mount").setSignature(signature)
-                .setPathPrefix(path.equals("/") ? path : path + "/").setSinceNs(sinceNanos).build());
+                .setClientName("mount")
+                .setSignature(signature)
+                .setPathPrefix(path.equals("/") ? path : path + "/")
+                .setSinceNs(sinceNanos)
+                .build());
     }
 
     public PosixLockResponse lock(PosixLockRequest request) throws IOException {

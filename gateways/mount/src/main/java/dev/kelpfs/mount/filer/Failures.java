@@ -15,19 +15,20 @@ public final class Failures {
         return switch (failure) {
             case ErrnoException known -> known.errno();
             case StaleNodeException stale -> Errno.ESTALE;
-            case FilerException rejected -> switch (rejected.reason()) {
-                case NOT_FOUND -> Errno.ENOENT;
-                case ALREADY_EXISTS -> Errno.EEXIST;
-                case IS_DIRECTORY -> Errno.EISDIR;
-                case IS_FILE -> Errno.ENOTDIR;
-                case NOT_EMPTY -> Errno.ENOTEMPTY;
-                case NAME_TOO_LONG -> Errno.ENAMETOOLONG;
-                case READ_ONLY -> Errno.EROFS;
-                case WRITE_ONCE -> Errno.EPERM;
-                case BUSY -> Errno.EBUSY;
-                case NO_SPACE -> Errno.ENOSPC;
-                case PRECONDITION_FAILED, REJECTED, UNREACHABLE, OUTCOME_UNKNOWN -> Errno.EIO;
-            };
+            case FilerException rejected ->
+                switch (rejected.reason()) {
+                    case NOT_FOUND -> Errno.ENOENT;
+                    case ALREADY_EXISTS -> Errno.EEXIST;
+                    case IS_DIRECTORY -> Errno.EISDIR;
+                    case IS_FILE -> Errno.ENOTDIR;
+                    case NOT_EMPTY -> Errno.ENOTEMPTY;
+                    case NAME_TOO_LONG -> Errno.ENAMETOOLONG;
+                    case READ_ONLY -> Errno.EROFS;
+                    case WRITE_ONCE -> Errno.EPERM;
+                    case BUSY -> Errno.EBUSY;
+                    case NO_SPACE -> Errno.ENOSPC;
+                    case PRECONDITION_FAILED, REJECTED, UNREACHABLE, OUTCOME_UNKNOWN -> Errno.EIO;
+                };
             default -> Errno.EIO;
         };
     }

@@ -21,7 +21,8 @@ public final class IdMap {
         if (pairs.isBlank()) return map;
         for (String pair : pairs.split(",")) {
             String[] sides = pair.strip().split(":");
-            if (sides.length != 2) throw new IllegalArgumentException("expected pairs such as 1000:5000, got \"" + pair + "\"");
+            if (sides.length != 2)
+                throw new IllegalArgumentException("expected pairs such as 1000:5000, got \"" + pair + "\"");
             int local = Integer.parseUnsignedInt(sides[0]);
             int filer = Integer.parseUnsignedInt(sides[1]);
             map.toFiler.put(local, filer);

@@ -24,14 +24,20 @@ final class ChildProcess {
      *     three standard streams are closed, if the C library supports it
      * @return the process ID
      */
-    static int start(Arena arena, MemorySegment state, List<String> command, List<String> environment, Map<Integer, Integer> descriptors)
+    static int start(
+            Arena arena,
+            MemorySegment state,
+            List<String> command,
+            List<String> environment,
+            Map<Integer, Integer> descriptors)
             throws IOException {
         MemorySegment actions = arena.allocate(ACTIONS_BYTES);
         MemorySegment process = arena.allocate(Integer.BYTES);
         SystemCalls.call(SystemCalls.SPAWN_ACTIONS, state, actions.address(), 0, 0, 0, 0);
         int next = STANDARD_DESCRIPTORS;
         for (Map.Entry<Integer, Integer> each : descriptors.entrySet()) {
-            SystemCalls.call(SystemCalls.SPAWN_DESCRIPTOR, state, actions.address(), each.getValue(), each.getKey(), 0, 0);
+            SystemCalls.call(
+                    SystemCalls.SPAWN_DESCRIPTOR, state, actions.address(), each.getValue(), each.getKey(), 0, 0);
             next = Math.max(next, each.getKey() + 1);
         }
         if (SystemCalls.SPAWN_CLOSE_FROM.isPresent()) {
@@ -39,8 +45,14 @@ final class ChildProcess {
         }
         int failure;
         try {
-            failure = (int) (long) SystemCalls.SPAWN.invokeExact(state, process.address(), arena.allocateFrom(command.getFirst()).address(),
-                    actions.address(), 0L, stringArray(arena, command), stringArray(arena, environment));
+            failure = (int) (long) SystemCalls.SPAWN.invokeExact(
+                    state,
+                    process.address(),
+                    arena.allocateFrom(command.getFirst()).address(),
+                    actions.address(),
+                    0L,
+                    stringArray(arena, command),
+                    stringArray(arena, environment));
         } catch (Throwable impossible) {
             throw new IllegalStateException("native call does not match its linked signature", impossible);
         }
@@ -49,8 +61,13 @@ final class ChildProcess {
     }
 
     private static long stringArray(Arena arena, List<String> stringArray) {
-        List<Long> addresses = new ArrayList<>(stringArray.stream().map(each -> arena.allocateFrom(each).address()).toList());
+        List<Long> addresses = new ArrayList<>(stringArray.stream()
+                .map(each -> arena.allocateFrom(each).address())
+                .toList());
         addresses.add(0L);
-        return arena.allocateFrom(ValueLayout.JAVA_LONG, addresses.stream().mapToLong(Long::longValue).toArray()).address();
+        return arena.allocateFrom(
+                        ValueLayout.JAVA_LONG,
+                        addresses.stream().mapToLong(Long::longValue).toArray())
+                .address();
     }
 }

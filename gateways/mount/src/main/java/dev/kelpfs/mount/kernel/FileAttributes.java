@@ -13,8 +13,18 @@ package dev.kelpfs.mount.kernel;
  * @param isPlain whether the file is known to have no extended attributes
  */
 public record FileAttributes(
-        long inode, int mode, int links, int uid, int gid, long size, long blocks, int device, long accessedNs, long modifiedNs,
-        long changedNs, boolean isPlain) {
+        long inode,
+        int mode,
+        int links,
+        int uid,
+        int gid,
+        long size,
+        long blocks,
+        int device,
+        long accessedNs,
+        long modifiedNs,
+        long changedNs,
+        boolean isPlain) {
     private static final int TYPE = 0170000;
     private static final int DIRECTORY = 0040000;
     private static final int REGULAR = 0100000;
@@ -28,11 +38,13 @@ public record FileAttributes(
     }
 
     public FileAttributes withLinks(int changed) {
-        return new FileAttributes(inode, mode, changed, uid, gid, size, blocks, device, accessedNs, modifiedNs, changedNs, isPlain);
+        return new FileAttributes(
+                inode, mode, changed, uid, gid, size, blocks, device, accessedNs, modifiedNs, changedNs, isPlain);
     }
 
     /** Returns a copy with the given modification and change time. */
     public FileAttributes changedAt(long nanos) {
-        return new FileAttributes(inode, mode, links, uid, gid, size, blocks, device, accessedNs, nanos, nanos, isPlain);
+        return new FileAttributes(
+                inode, mode, links, uid, gid, size, blocks, device, accessedNs, nanos, nanos, isPlain);
     }
 }

@@ -119,7 +119,13 @@ public final class FuseResponse implements ReadResponse {
         putLong(file.inode()).putLong(file.size()).putLong(file.blocks());
         putLong(seconds(file.accessedNs())).putLong(seconds(file.modifiedNs())).putLong(seconds(file.changedNs()));
         putInt(nanos(file.accessedNs())).putInt(nanos(file.modifiedNs())).putInt(nanos(file.changedNs()));
-        putInt(file.mode()).putInt(file.links()).putInt(file.uid()).putInt(file.gid()).putInt(file.device()).putInt(BLOCK_BYTES).putInt(0);
+        putInt(file.mode())
+                .putInt(file.links())
+                .putInt(file.uid())
+                .putInt(file.gid())
+                .putInt(file.device())
+                .putInt(BLOCK_BYTES)
+                .putInt(0);
     }
 
     /**
@@ -128,7 +134,10 @@ public final class FuseResponse implements ReadResponse {
      * @param validNs how long the kernel may cache the attributes
      */
     public FuseResponse putAttributes(FileAttributes file, long validNs) {
-        putLong(validNs / EpochNanos.PER_SECOND).putInt(nanos(validNs)).putInt(0).putAttributes(file);
+        putLong(validNs / EpochNanos.PER_SECOND)
+                .putInt(nanos(validNs))
+                .putInt(0)
+                .putAttributes(file);
         return this;
     }
 
@@ -148,7 +157,11 @@ public final class FuseResponse implements ReadResponse {
     /** Writes a negative entry, which the kernel may cache for the given time. */
     public FuseResponse putNegativeEntry(long validNs) {
         int start = end;
-        putLong(0).putLong(0).putLong(validNs / EpochNanos.PER_SECOND).putLong(0).putInt(nanos(validNs));
+        putLong(0)
+                .putLong(0)
+                .putLong(validNs / EpochNanos.PER_SECOND)
+                .putLong(0)
+                .putInt(nanos(validNs));
         while (end < start + ENTRY_BYTES) putInt(0);
         return this;
     }
@@ -172,7 +185,14 @@ public final class FuseResponse implements ReadResponse {
      * @return false if the entry does not fit, in which case nothing is written
      */
     public boolean putName(
-            byte[] name, long next, FileAttributes file, int limit, boolean withEntry, long node, long nameNs, long validNs) {
+            byte[] name,
+            long next,
+            FileAttributes file,
+            int limit,
+            boolean withEntry,
+            long node,
+            long nameNs,
+            long validNs) {
         int padded = NAME_BYTES + name.length + 7 & ~7;
         if (bytes() + padded + (withEntry ? ENTRY_BYTES : 0) > limit) return false;
         if (withEntry) {
@@ -180,7 +200,11 @@ public final class FuseResponse implements ReadResponse {
             else putEntry(node, file, nameNs, validNs);
         }
         int start = end;
-        putLong(file.inode()).putLong(next).putInt(name.length).putInt(file.mode() >> 12 & 017).put(name);
+        putLong(file.inode())
+                .putLong(next)
+                .putInt(name.length)
+                .putInt(file.mode() >> 12 & 017)
+                .put(name);
         while (end < start + padded) message.put(end++, (byte) 0);
         return true;
     }

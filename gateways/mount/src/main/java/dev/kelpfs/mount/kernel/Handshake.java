@@ -19,14 +19,25 @@ final class Handshake {
     private static final int CACHES_SYMLINKS = 1 << 23;
     /** The kernel drops cached content only on explicit invalidation or when a file is reopened. */
     private static final int EXPLICIT_INVALIDATION = 1 << 25;
+
     private static final int KILLS_PRIVILEGES = 1 << 28;
     /**
      * The features to request. Atomic truncate-on-open is omitted: the kernel would reject opening a running executable
      * only after it had been truncated, which would kill the process.
      */
-    private static final int REQUESTED_FLAGS = ASYNC_READ | POSIX_LOCKS | FLOCK_LOCKS | BIG_WRITES
-            | DO_READDIRPLUS | READDIRPLUS_AUTO | ASYNC_DIRECT | PARALLEL_DIRECTORIES | MAX_PAGES | CACHES_SYMLINKS
-            | EXPLICIT_INVALIDATION | KILLS_PRIVILEGES;
+    private static final int REQUESTED_FLAGS = ASYNC_READ
+            | POSIX_LOCKS
+            | FLOCK_LOCKS
+            | BIG_WRITES
+            | DO_READDIRPLUS
+            | READDIRPLUS_AUTO
+            | ASYNC_DIRECT
+            | PARALLEL_DIRECTORIES
+            | MAX_PAGES
+            | CACHES_SYMLINKS
+            | EXPLICIT_INVALIDATION
+            | KILLS_PRIVILEGES;
+
     private static final int MAX_BACKGROUND = 128;
     private static final int CONGESTION_THRESHOLD = 96;
     private static final int PAGE_BYTES = 4096;
@@ -45,7 +56,10 @@ final class Handshake {
 
     static void respond(FuseRequest init, FuseResponse response) {
         int minor = Math.min(MINOR, init.intAt(4));
-        response.putInt(MAJOR).putInt(minor).putInt(KernelConnection.MAX_DATA_BYTES).putInt(init.intAt(12) & REQUESTED_FLAGS);
+        response.putInt(MAJOR)
+                .putInt(minor)
+                .putInt(KernelConnection.MAX_DATA_BYTES)
+                .putInt(init.intAt(12) & REQUESTED_FLAGS);
         response.putInt(CONGESTION_THRESHOLD << 16 | MAX_BACKGROUND).putInt(KernelConnection.MAX_DATA_BYTES);
         // Timestamp granularity is one nanosecond.
         response.putInt(1).putInt(KernelConnection.MAX_DATA_BYTES / PAGE_BYTES);

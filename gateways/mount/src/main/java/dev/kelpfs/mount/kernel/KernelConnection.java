@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class KernelConnection implements KernelCache, AutoCloseable {
     /** Maximum payload of a request or response; the kernel never sends more. */
     public static final int MAX_DATA_BYTES = 1 << 20;
+
     private static final int RECEIVERS = 4;
     private static final int IDLE_SECONDS = 60;
     private static final int PAGE_BYTES = 4096;
@@ -40,17 +41,23 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     private final int device;
     private final RequestHandler handler;
     private final ResponseBuffers memory = new ResponseBuffers(MESSAGE_BYTES);
-    private final ExecutorService workers = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("mount-", 0).factory());
+    private final ExecutorService workers = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("mount-", 0).factory());
     /**
      * Sends invalidations, which the kernel blocks while a request on the same directory or page is outstanding. This
      * needs a platform thread: virtual threads share one carrier per CPU, and if all carriers blocked in system calls,
      * that request would never complete.
      */
     private final ThreadPoolExecutor notifier = new ThreadPoolExecutor(
-            1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+            1,
+            1,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("mount-notices").daemon().factory());
     /** Threads blocked on file locks, by request ID. */
     private final Map<Long, Thread> lockWaiters = new ConcurrentHashMap<>();
+
     private final List<Thread> receivers = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(RECEIVERS);
     private final AtomicBoolean isUnmounted = new AtomicBoolean();
@@ -74,7 +81,8 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
         try {
             Buffer buffer = connection.memory.acquire(MESSAGE_BYTES);
             FuseRequest first = connection.receive(buffer);
-            if (first == null || first.operation() != Operation.INIT) throw new IOException("the kernel's first request was not INIT");
+            if (first == null || first.operation() != Operation.INIT)
+                throw new IOException("the kernel's first request was not INIT");
             Buffer out = connection.memory.acquire(0);
             FuseResponse response = new FuseResponse(out.bytes);
             Handshake.respond(first, response);
@@ -97,8 +105,8 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     public static KernelConnection resume(MountPoint mountPoint, RequestHandler handler) {
         KernelConnection connection = new KernelConnection(mountPoint, Watchdog.CONNECTION, handler);
         connection.canResume = true;
-        connection.notify(INVALIDATE_ALL_ENTRIES, body -> { });
-        connection.notify(RESEND, body -> { });
+        connection.notify(INVALIDATE_ALL_ENTRIES, body -> {});
+        connection.notify(RESEND, body -> {});
         // Start only now; requests received before the resend notification would be delivered twice.
         connection.startReceivers();
         return connection;
@@ -106,7 +114,8 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
 
     private void startReceivers() {
         for (int i = 0; i < RECEIVERS; i++) {
-            receivers.add(Thread.ofPlatform().name("mount-receive-" + i).daemon().start(this::serve));
+            receivers.add(
+                    Thread.ofPlatform().name("mount-receive-" + i).daemon().start(this::serve));
         }
     }
 
@@ -132,7 +141,8 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     /** Reads the next request, or returns null once the directory is unmounted. */
     private @Nullable FuseRequest receive(Buffer in) {
         while (true) {
-            long length = SystemCalls.call(SystemCalls.READ, in.state, device, in.memory.address(), in.memory.byteSize(), 0, 0);
+            long length = SystemCalls.call(
+                    SystemCalls.READ, in.state, device, in.memory.address(), in.memory.byteSize(), 0, 0);
             if (length >= FuseRequest.HEADER_BYTES) return new FuseRequest(in.bytes.slice(0, (int) length));
             int errno = SystemCalls.errno(in.state);
             // ENOENT means that the request was aborted during delivery.
@@ -233,7 +243,13 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     @Override
     public void invalidateEntry(long directory, String name) {
         byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
-        notify(INVALIDATE_ENTRY, body -> body.putLong(directory).putInt(bytes.length).putInt(0).put(bytes).put(new byte[1]));
+        notify(
+                INVALIDATE_ENTRY,
+                body -> body.putLong(directory)
+                        .putInt(bytes.length)
+                        .putInt(0)
+                        .put(bytes)
+                        .put(new byte[1]));
     }
 
     @Override
@@ -273,7 +289,8 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
             return;
         }
         out.setIovec(0, out.memory.address(), length);
-        for (int i = 0; i < parts.size(); i++) out.setIovec(i + 1, parts.get(i).address(), parts.get(i).byteSize());
+        for (int i = 0; i < parts.size(); i++)
+            out.setIovec(i + 1, parts.get(i).address(), parts.get(i).byteSize());
         SystemCalls.call(SystemCalls.WRITEV, out.state, device, out.iovecs.address(), 1L + parts.size(), 0, 0);
     }
 

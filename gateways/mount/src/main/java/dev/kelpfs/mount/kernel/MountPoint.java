@@ -41,13 +41,27 @@ public record MountPoint(String directory, String source, String type, boolean a
     }
 
     private int mountAsRoot(Arena arena, MemorySegment state) throws IOException {
-        int device = SystemCalls.require("opening /dev/fuse (is the fuse kernel module loaded?)", SystemCalls.OPEN, state,
-                text(arena, "/dev/fuse"), OPEN_FLAGS, 0, 0, 0);
+        int device = SystemCalls.require(
+                "opening /dev/fuse (is the fuse kernel module loaded?)",
+                SystemCalls.OPEN,
+                state,
+                text(arena, "/dev/fuse"),
+                OPEN_FLAGS,
+                0,
+                0,
+                0);
         String options = "fd=" + device + ",rootmode=40000,user_id=0,group_id=0,default_permissions,max_read="
                 + KernelConnection.MAX_DATA_BYTES + (allowsOthers ? ",allow_other" : "");
         try {
-            SystemCalls.require("mounting " + directory, SystemCalls.MOUNT, state, text(arena, source), text(arena, directory),
-                    text(arena, "fuse." + type), NO_SETUID | NO_DEVICES | (isReadOnly ? READ_ONLY : 0), text(arena, options));
+            SystemCalls.require(
+                    "mounting " + directory,
+                    SystemCalls.MOUNT,
+                    state,
+                    text(arena, source),
+                    text(arena, directory),
+                    text(arena, "fuse." + type),
+                    NO_SETUID | NO_DEVICES | (isReadOnly ? READ_ONLY : 0),
+                    text(arena, options));
             return device;
         } catch (IOException failed) {
             SystemCalls.call(SystemCalls.CLOSE, state, device, 0, 0, 0, 0);
@@ -57,7 +71,8 @@ public record MountPoint(String directory, String source, String type, boolean a
 
     private int mountAsUser(Arena arena, MemorySegment state) throws IOException {
         MemorySegment sockets = arena.allocate(2L * Integer.BYTES);
-        SystemCalls.require("creating a socket pair", SystemCalls.SOCKET_PAIR, state, 1, STREAM_CLOEXEC, 0, sockets.address(), 0);
+        SystemCalls.require(
+                "creating a socket pair", SystemCalls.SOCKET_PAIR, state, 1, STREAM_CLOEXEC, 0, sockets.address(), 0);
         int ours = sockets.getAtIndex(ValueLayout.JAVA_INT, 0);
         int theirs = sockets.getAtIndex(ValueLayout.JAVA_INT, 1);
         try {
@@ -67,7 +82,8 @@ public record MountPoint(String directory, String source, String type, boolean a
             int device = receive(arena, state, ours);
             SystemCalls.call(SystemCalls.WAITPID, state, process, 0, 0, 0, 0);
             if (device >= 0) return device;
-            throw new IOException("fusermount3 failed to mount " + directory + "; see its output above. -allowOthers requires root, or user_allow_other in /etc/fuse.conf");
+            throw new IOException("fusermount3 failed to mount " + directory
+                    + "; see its output above. -allowOthers requires root, or user_allow_other in /etc/fuse.conf");
         } finally {
             SystemCalls.call(SystemCalls.CLOSE, state, ours, 0, 0, 0, 0);
             if (theirs >= 0) SystemCalls.call(SystemCalls.CLOSE, state, theirs, 0, 0, 0, 0);
@@ -75,14 +91,21 @@ public record MountPoint(String directory, String source, String type, boolean a
     }
 
     private int startHelper(Arena arena, MemorySegment state, int socket) throws IOException {
-        String options = (isReadOnly ? "ro" : "rw") + ",nosuid,nodev,default_permissions,max_read=" + KernelConnection.MAX_DATA_BYTES
-                + ",fsname=" + source.replace(",", "\\,") + ",subtype=" + type + (allowsOthers ? ",allow_other" : "");
+        String options = (isReadOnly ? "ro" : "rw") + ",nosuid,nodev,default_permissions,max_read="
+                + KernelConnection.MAX_DATA_BYTES + ",fsname=" + source.replace(",", "\\,") + ",subtype=" + type
+                + (allowsOthers ? ",allow_other" : "");
         try {
-            return ChildProcess.start(arena, state, List.of("fusermount3", "-o", options, "--", directory),
-                    List.of("_FUSE_COMMFD=" + INHERITED_FD, "PATH=/usr/sbin:/usr/bin:/sbin:/bin"), Map.of(INHERITED_FD, socket));
+            return ChildProcess.start(
+                    arena,
+                    state,
+                    List.of("fusermount3", "-o", options, "--", directory),
+                    List.of("_FUSE_COMMFD=" + INHERITED_FD, "PATH=/usr/sbin:/usr/bin:/sbin:/bin"),
+                    Map.of(INHERITED_FD, socket));
         } catch (IOException failed) {
             throw new IOException(
-                    "cannot start fusermount3, which non-root users need to mount;" + " install the fuse3 package or mount as root", failed);
+                    "cannot start fusermount3, which non-root users need to mount;"
+                            + " install the fuse3 package or mount as root",
+                    failed);
         }
     }
 
@@ -125,7 +148,11 @@ public record MountPoint(String directory, String source, String type, boolean a
                 return;
             }
         }
-        new ProcessBuilder("fusermount3", "-u", "-z", "-q", "--", directory).inheritIO().start().onExit().join();
+        new ProcessBuilder("fusermount3", "-u", "-z", "-q", "--", directory)
+                .inheritIO()
+                .start()
+                .onExit()
+                .join();
     }
 
     private static long text(Arena arena, String text) {

@@ -3,7 +3,9 @@ package dev.kelpfs.mount.kernel;
 /** Signals that a request would block on a server or lock, and so cannot be handled on a receiver thread. */
 public final class MustWaitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    @SuppressWarnings("StaticAssignmentOfThrowable") // Immutable and stackless; shared to avoid allocation on a hot path.
+
+    @SuppressWarnings(
+            "StaticAssignmentOfThrowable") // Immutable and stackless; shared to avoid allocation on a hot path.
     private static final MustWaitException INSTANCE = new MustWaitException();
 
     private MustWaitException() {

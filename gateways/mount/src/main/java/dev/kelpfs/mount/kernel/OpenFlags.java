@@ -4,6 +4,7 @@ package dev.kelpfs.mount.kernel;
 public final class OpenFlags {
     /** Mask for the access mode in an application's open flags. */
     public static final int ACCESS_MODE = 3;
+
     public static final int EXCLUSIVE = 0200;
     public static final int TRUNCATE = 01000;
     public static final int APPEND = 02000;
@@ -15,6 +16,7 @@ public final class OpenFlags {
 
     /** Write or truncate flag: clear the setuid and setgid bits. */
     public static final int KILL_PRIVILEGES_BY_WRITE = 4;
+
     public static final int KILL_PRIVILEGES_BY_OPEN = 1;
 
     /** Release flag: the file holds a whole-file lock. */

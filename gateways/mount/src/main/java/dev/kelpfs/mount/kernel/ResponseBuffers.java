@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class ResponseBuffers {
     /** Maximum number of external parts in a response: the blocks that a maximum-size read touches, plus one. */
     static final int MAX_PARTS = 4;
+
     private static final int SMALL_BYTES = 8 << 10;
     private static final int MAX_POOLED_LARGE = 8;
 

@@ -12,9 +12,11 @@ import java.util.stream.Stream;
  * @param isRestarted whether this process is itself such a restart
  * @param hasConnection whether it inherited the open kernel connection; if not, the directory is remounted
  */
-public record Restart(List<String> command, Map<String, String> environment, boolean isRestarted, boolean hasConnection) {
+public record Restart(
+        List<String> command, Map<String, String> environment, boolean isRestarted, boolean hasConnection) {
     /** Environment variable that passes the connection state to the next process. */
     private static final String VARIABLE = "KELP_MOUNT_CONNECTION";
+
     private static final String OPEN = "open";
     private static final String CLOSED = "closed";
 
@@ -28,7 +30,11 @@ public record Restart(List<String> command, Map<String, String> environment, boo
 
     /** Returns the environment for the next process. */
     List<String> next(boolean hasConnection) {
-        return Stream.concat(environment.entrySet().stream().filter(each -> !each.getKey().equals(VARIABLE))
-                .map(each -> each.getKey() + "=" + each.getValue()), Stream.of(VARIABLE + "=" + (hasConnection ? OPEN : CLOSED))).toList();
+        return Stream.concat(
+                        environment.entrySet().stream()
+                                .filter(each -> !each.getKey().equals(VARIABLE))
+                                .map(each -> each.getKey() + "=" + each.getValue()),
+                        Stream.of(VARIABLE + "=" + (hasConnection ? OPEN : CLOSED)))
+                .toList();
     }
 }

@@ -18,7 +18,12 @@ import java.util.OptionalLong;
  * @param losesPrivileges whether to clear the setuid and setgid bits
  */
 public record SetAttributes(
-        OptionalInt mode, OptionalInt uid, OptionalInt gid, OptionalLong size, OptionalLong accessedNs, OptionalLong modifiedNs,
+        OptionalInt mode,
+        OptionalInt uid,
+        OptionalInt gid,
+        OptionalLong size,
+        OptionalLong accessedNs,
+        OptionalLong modifiedNs,
         boolean losesPrivileges) {
     private static final int MODE = 1;
     private static final int UID = 2;

@@ -22,6 +22,7 @@ final class SystemCalls {
     private static final MemoryLayout STATE = Linker.Option.captureStateLayout();
     /** Size of one {@code struct iovec} (address and length) for {@link #WRITEV}. */
     static final int IOVEC_BYTES = 16;
+
     private static final VarHandle ERRNO = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
 
     static final MethodHandle OPEN = link("open");
@@ -39,6 +40,7 @@ final class SystemCalls {
     static final MethodHandle SPAWN_DESCRIPTOR = link("posix_spawn_file_actions_adddup2");
     /** Available only in newer C libraries. */
     static final Optional<MethodHandle> SPAWN_CLOSE_FROM = linkIfPresent("posix_spawn_file_actions_addclosefrom_np");
+
     static final MethodHandle WAITPID = link("waitpid");
 
     private SystemCalls() {}
@@ -50,7 +52,8 @@ final class SystemCalls {
     @SuppressWarnings("restricted")
     private static Optional<MethodHandle> linkIfPresent(String name) {
         Linker linker = Linker.nativeLinker();
-        return linker.defaultLookup().find(name)
+        return linker.defaultLookup()
+                .find(name)
                 .map(address -> linker.downcallHandle(address, SIX_WORDS, Linker.Option.captureCallState("errno")));
     }
 
@@ -82,7 +85,9 @@ final class SystemCalls {
      *
      * @throws IOException on failure, describing the attempted operation
      */
-    static int require(String operation, MethodHandle function, MemorySegment state, long a, long b, long c, long d, long e) throws IOException {
+    static int require(
+            String operation, MethodHandle function, MemorySegment state, long a, long b, long c, long d, long e)
+            throws IOException {
         int result = (int) call(function, state, a, b, c, d, e);
         if (result != -1) return result;
         int errno = errno(state);

@@ -21,6 +21,7 @@ final class Watchdog implements AutoCloseable {
      * A restarted process that exits sooner than this is assumed to be in a crash loop, and the directory is unmounted.
      */
     private static final int MIN_UPTIME_SECONDS = 5;
+
     private static final int STREAM_CLOEXEC = 0x80001;
     private static final byte[] END = {'e', 'n', 'd', '\n'};
     private static final String SCRIPT = """
@@ -44,10 +45,19 @@ final class Watchdog implements AutoCloseable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = SystemCalls.state(arena);
             MemorySegment sockets = arena.allocate(2L * Integer.BYTES);
-            SystemCalls.require("creating a socket pair", SystemCalls.SOCKET_PAIR, state, 1, STREAM_CLOEXEC, 0, sockets.address(), 0);
+            SystemCalls.require(
+                    "creating a socket pair",
+                    SystemCalls.SOCKET_PAIR,
+                    state,
+                    1,
+                    STREAM_CLOEXEC,
+                    0,
+                    sockets.address(),
+                    0);
             int ours = sockets.getAtIndex(ValueLayout.JAVA_INT, 0);
             int theirs = sockets.getAtIndex(ValueLayout.JAVA_INT, 1);
-            List<String> line = new ArrayList<>(List.of("sh", "-c", SCRIPT, directory, restart.isRestarted() ? "" + MIN_UPTIME_SECONDS : "0"));
+            List<String> line = new ArrayList<>(
+                    List.of("sh", "-c", SCRIPT, directory, restart.isRestarted() ? "" + MIN_UPTIME_SECONDS : "0"));
             line.addAll(restart.command());
             Map<Integer, Integer> descriptors = new HashMap<>(Map.of(0, theirs));
             if (device >= 0) descriptors.put(CONNECTION, device);
@@ -68,7 +78,14 @@ final class Watchdog implements AutoCloseable {
     public void close() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = SystemCalls.state(arena);
-            SystemCalls.call(SystemCalls.WRITE, state, socket, arena.allocateFrom(ValueLayout.JAVA_BYTE, END).address(), END.length, 0, 0);
+            SystemCalls.call(
+                    SystemCalls.WRITE,
+                    state,
+                    socket,
+                    arena.allocateFrom(ValueLayout.JAVA_BYTE, END).address(),
+                    END.length,
+                    0,
+                    0);
             SystemCalls.call(SystemCalls.CLOSE, state, socket, 0, 0, 0, 0);
         }
     }

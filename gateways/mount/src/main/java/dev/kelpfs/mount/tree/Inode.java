@@ -16,8 +16,12 @@ public final class Inode extends Link {
     final long id;
     /** The kernel's lookup count. This and the next two fields are guarded by the table. */
     long lookups;
+
     int children;
-    @Nullable Inode nextById;
+
+    @Nullable
+    Inode nextById;
+
     private volatile int validUntil;
     private volatile boolean isComplete;
 

@@ -33,9 +33,11 @@ public final class InodeTable {
     private final Map<Inode, List<Link.Extra>> extraLinks = new HashMap<>();
     /** Files whose name turned out to refer to a different file, by inode number. */
     private final Map<Long, Inode> displaced = new HashMap<>();
+
     private long lastId;
     /** Directories added, moved or dropped since they were last recorded. */
     private final Set<Inode> unrecorded = new HashSet<>();
+
     private int count;
 
     /**
@@ -80,7 +82,8 @@ public final class InodeTable {
     /** Adopts a node that the kernel received from a previous process. Returns empty if its parent is unknown. */
     public synchronized Optional<Inode> adopt(KnownNode known) {
         Inode directory = findId(known.parent());
-        if (directory == null || findId(known.id()) != null || link(directory, known.name()) != null) return Optional.empty();
+        if (directory == null || findId(known.id()) != null || link(directory, known.name()) != null)
+            return Optional.empty();
         Inode node = new Inode(known.id(), known.name().getBytes(UTF_8), known.attributes());
         node.parent = directory;
         node.lookups = 1;
@@ -91,7 +94,8 @@ public final class InodeTable {
 
     /** Returns the record needed to find a node again, or empty if its first link is gone. */
     public synchronized Optional<KnownNode> known(Inode node) {
-        return node.parent == null ? Optional.empty()
+        return node.parent == null
+                ? Optional.empty()
                 : Optional.of(new KnownNode(node.id, node.parent.id, node.name(), node.attributes()));
     }
 
@@ -100,7 +104,10 @@ public final class InodeTable {
         List<KnownNode> taken = new ArrayList<>(unrecorded.size());
         for (Inode node : unrecorded) {
             Inode parent = node.lookups <= 0 && node.children == 0 ? null : node.parent;
-            taken.add(parent == null ? KnownNode.lost(node.id) : new KnownNode(node.id, parent.id, node.name(), node.attributes()));
+            taken.add(
+                    parent == null
+                            ? KnownNode.lost(node.id)
+                            : new KnownNode(node.id, parent.id, node.name(), node.attributes()));
         }
         unrecorded.clear();
         return taken;
@@ -114,7 +121,8 @@ public final class InodeTable {
     /** Returns the node at an absolute path, if the kernel knows it and all of its ancestors. */
     public synchronized Optional<Inode> find(String path) {
         String top = root.name();
-        if (!path.startsWith(top) || (path.length() > top.length() && path.charAt(top.length()) != '/')) return Optional.empty();
+        if (!path.startsWith(top) || (path.length() > top.length() && path.charAt(top.length()) != '/'))
+            return Optional.empty();
         Inode node = root;
         for (String name : path.substring(top.length()).split("/")) {
             if (name.isEmpty()) continue;
@@ -212,7 +220,8 @@ public final class InodeTable {
         if (has(from, name, inode)) {
             // The kernel already looked up the new name and got a second node. That node keeps its path but can no
             // longer be found by it.
-            if (found != null && found.node() != requireNonNull(link(from, name)).node()) detachFromName(found);
+            if (found != null
+                    && found.node() != requireNonNull(link(from, name)).node()) detachFromName(found);
             move(from, name, to, newName);
         } else if (displacedNode != null && displacedNode.parent == null) {
             if (found != null) detachFromName(found);
@@ -225,7 +234,8 @@ public final class InodeTable {
 
     /** Unlinks a file but remembers it, in case another client renamed it and the event is still to come. */
     private void displace(Link link) {
-        if (link instanceof Inode node && !node.attributes().isDirectory()) displaced.put(node.attributes().inode(), node);
+        if (link instanceof Inode node && !node.attributes().isDirectory())
+            displaced.put(node.attributes().inode(), node);
         detach(link);
     }
 
@@ -334,7 +344,8 @@ public final class InodeTable {
         link.parent = null;
         if (link instanceof Inode node && node.attributes().isDirectory()) unrecorded.add(node);
         if (link instanceof Link.Extra other) {
-            extraLinks.computeIfPresent(other.node(), (file, others) -> others.remove(other) && others.isEmpty() ? null : others);
+            extraLinks.computeIfPresent(
+                    other.node(), (file, others) -> others.remove(other) && others.isEmpty() ? null : others);
         }
         release(directory);
     }

@@ -7,9 +7,11 @@ import org.jspecify.annotations.Nullable;
  */
 abstract sealed class Link permits Inode, Link.Extra {
     /** The parent directory, or null if this link has been removed. */
-    @Nullable Inode parent;
+    @Nullable
+    Inode parent;
     /** The next link in the same hash bucket. */
-    @Nullable Link nextByName;
+    @Nullable
+    Link nextByName;
     /**
      * Packed data that ends with the name; see {@link PackedNode}. Never mutated, only replaced while holding the
      * monitor.

@@ -45,17 +45,29 @@ public final class NodeLog implements AutoCloseable {
         ByteBuffer content;
         try (DiskFile file = disk.open(path, Disk.Open.READ)) {
             content = ByteBuffer.allocate((int) Math.min(MAX_BYTES, file.size()));
-            while (content.hasRemaining() && file.read(content, content.position()) > 0) { }
+            while (content.hasRemaining() && file.read(content, content.position()) > 0) {}
         }
         content.flip();
         Map<Long, KnownNode> known = new LinkedHashMap<>();
         while (content.remaining() >= HEADER_BYTES) {
             int length = content.getInt();
-            if (length < 0 || length > MAX_NAME_BYTES || length > content.remaining() - HEADER_BYTES + Integer.BYTES) break;
+            if (length < 0 || length > MAX_NAME_BYTES || length > content.remaining() - HEADER_BYTES + Integer.BYTES)
+                break;
             long id = content.getLong();
             long parent = content.getLong();
             FileAttributes attributes = new FileAttributes(
-                    content.getLong(), content.getInt(), 1, content.getInt(), content.getInt(), 0, 0, 0, 0, 0, 0, false);
+                    content.getLong(),
+                    content.getInt(),
+                    1,
+                    content.getInt(),
+                    content.getInt(),
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    false);
             byte[] name = new byte[length];
             content.get(name);
             known.remove(id);
@@ -77,8 +89,15 @@ public final class NodeLog implements AutoCloseable {
         for (KnownNode node : nodes) {
             byte[] name = node.name().getBytes(UTF_8);
             FileAttributes attributes = node.attributes();
-            records.writeBytes(ByteBuffer.allocate(HEADER_BYTES).putInt(name.length).putLong(node.id()).putLong(node.parent())
-                    .putLong(attributes.inode()).putInt(attributes.mode()).putInt(attributes.uid()).putInt(attributes.gid()).array());
+            records.writeBytes(ByteBuffer.allocate(HEADER_BYTES)
+                    .putInt(name.length)
+                    .putLong(node.id())
+                    .putLong(node.parent())
+                    .putLong(attributes.inode())
+                    .putInt(attributes.mode())
+                    .putInt(attributes.uid())
+                    .putInt(attributes.gid())
+                    .array());
             records.writeBytes(name);
         }
         if (end + records.size() > MAX_BYTES) {

@@ -64,7 +64,18 @@ final class PackedNode {
         long changed = modified + getSigned(from);
         long accessed = changed + getSigned(from);
         return new FileAttributes(
-                inode, (int) (mode >>> 1), links, uid, gid, size, blocks, device, accessed, modified, changed, (mode & 1) != 0);
+                inode,
+                (int) (mode >>> 1),
+                links,
+                uid,
+                gid,
+                size,
+                blocks,
+                device,
+                accessed,
+                modified,
+                changed,
+                (mode & 1) != 0);
     }
 
     static long stamp(byte[] packed) {

@@ -53,7 +53,9 @@ class DirtySegmentsTest {
     void sequentialWritesFillOneSegment() {
         DirtySegments segments = new DirtySegments(CHUNK);
         for (int i = 0; i < CHUNK / 8; i++) segments.write(i * 8L, ByteBuffer.allocate(8));
-        assertThat(segments.takeFull()).singleElement().satisfies(full -> assertThat(full.length).isEqualTo(CHUNK));
+        assertThat(segments.takeFull())
+                .singleElement()
+                .satisfies(full -> assertThat(full.length).isEqualTo(CHUNK));
         assertThat(segments.isEmpty()).isTrue();
     }
 }

@@ -32,7 +32,8 @@ class ReadAheadTest {
 
     private static Entry version(int number, int chunks) {
         Entry.Builder file = Entry.newBuilder().setName(String.valueOf(number));
-        for (long i = 0; i < chunks; i++) file.addChunks(FileChunk.newBuilder().setOffset(i * CHUNK_BYTES).setSize(CHUNK_BYTES));
+        for (long i = 0; i < chunks; i++)
+            file.addChunks(FileChunk.newBuilder().setOffset(i * CHUNK_BYTES).setSize(CHUNK_BYTES));
         return file.build();
     }
 
@@ -45,7 +46,8 @@ class ReadAheadTest {
         for (long at = offset; to.hasRemaining(); at += Long.BYTES) {
             long now = at;
             boolean isCovered = (at - offset) % CHUNK_BYTES != 0
-                    || part.getChunksList().stream().anyMatch(each -> each.getOffset() <= now && now < each.getOffset() + each.getSize());
+                    || part.getChunksList().stream()
+                            .anyMatch(each -> each.getOffset() <= now && now < each.getOffset() + each.getSize());
             to.putLong(isCovered ? word(part.getName(), at) : -1);
         }
     }
@@ -71,9 +73,13 @@ class ReadAheadTest {
                     for (int read = 0; read < READS; read++) {
                         Entry now = file.get();
                         long size = (long) now.getChunksCount() * CHUNK_BYTES;
-                        if (threadRandom.nextInt(10) == 0 || next >= size) next = threadRandom.nextLong(size / Long.BYTES) * Long.BYTES;
-                        int count = (int) Math.min(size - next, (1 + threadRandom.nextInt(MAX_READ_BYTES / Long.BYTES)) * (long) Long.BYTES);
-                        if (threadRandom.nextInt(40) == 0) file.set(version(Integer.parseInt(now.getName()) + 1, 1 + threadRandom.nextInt(CHUNKS)));
+                        if (threadRandom.nextInt(10) == 0 || next >= size)
+                            next = threadRandom.nextLong(size / Long.BYTES) * Long.BYTES;
+                        int count = (int) Math.min(
+                                size - next,
+                                (1 + threadRandom.nextInt(MAX_READ_BYTES / Long.BYTES)) * (long) Long.BYTES);
+                        if (threadRandom.nextInt(40) == 0)
+                            file.set(version(Integer.parseInt(now.getName()) + 1, 1 + threadRandom.nextInt(CHUNKS)));
                         if (threadRandom.nextInt(40) == 0) reads.clear();
                         try (Sent sent = new Sent()) {
                             reads.read(now, size, next, count, sent);
@@ -117,9 +123,10 @@ class ReadAheadTest {
                 }
             };
             assertThatThrownBy(threads.submit(() -> {
-                reads.read(version(0, 1), CHUNK_BYTES, 0, Long.BYTES, full);
-                return null;
-            })::get).hasRootCauseMessage("full");
+                        reads.read(version(0, 1), CHUNK_BYTES, 0, Long.BYTES, full);
+                        return null;
+                    })::get)
+                    .hasRootCauseMessage("full");
             reads.clear();
         }
         assertThat(memory.used()).isZero();
@@ -148,7 +155,8 @@ class ReadAheadTest {
                 ByteBuffer bytes = part.asByteBuffer();
                 for (; bytes.hasRemaining(); at += Long.BYTES) {
                     long word = bytes.getLong();
-                    if (word != word(version, at)) assertThat(word).as("at " + at).isEqualTo(word(version, at));
+                    if (word != word(version, at))
+                        assertThat(word).as("at " + at).isEqualTo(word(version, at));
                 }
             }
             assertThat(at).isEqualTo(offset + count);

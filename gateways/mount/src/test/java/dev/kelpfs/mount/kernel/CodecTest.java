@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the wire format of {@code linux/fuse.h} on a little-endian machine, as used by kernel 6.18. */
 class CodecTest {
-    private static final String HEADER = "00000000" + "01000000" + "0700000000000000" + "0200000000000000" + "e8030000" + "64000000"
-            + "39050000" + "00000000";
-    private static final FileAttributes FILE =
-            new FileAttributes(0x1122334455667788L, 0100644, 1, 1000, 100, 4097, 9, 0, 1_000_000_002L, -1, 5_000_000_000L, true);
+    private static final String HEADER = "00000000" + "01000000" + "0700000000000000" + "0200000000000000" + "e8030000"
+            + "64000000" + "39050000" + "00000000";
+    private static final FileAttributes FILE = new FileAttributes(
+            0x1122334455667788L, 0100644, 1, 1000, 100, 4097, 9, 0, 1_000_000_002L, -1, 5_000_000_000L, true);
 
     private static FuseRequest request(String body) {
         return new FuseRequest(ByteBuffer.wrap(HexFormat.of().parseHex(HEADER + body)));
@@ -55,7 +55,9 @@ class CodecTest {
     @Test
     void rejectsNonUtf8Name() {
         assertThatThrownBy(() -> request("7aff00").textAt(0))
-                .isInstanceOfSatisfying(ErrnoException.class, rejected -> assertThat(rejected.errno()).isEqualTo(84));
+                .isInstanceOfSatisfying(
+                        ErrnoException.class,
+                        rejected -> assertThat(rejected.errno()).isEqualTo(84));
     }
 
     @Test
@@ -76,20 +78,26 @@ class CodecTest {
     @Test
     void entryIs128Bytes() {
         ByteBuffer message = ByteBuffer.allocate(200);
-        int length = new FuseResponse(message).putEntry(3, FILE, 1_500_000_000L, 1_500_000_000L).complete(7, 0);
+        int length = new FuseResponse(message)
+                .putEntry(3, FILE, 1_500_000_000L, 1_500_000_000L)
+                .complete(7, 0);
         assertThat(length).isEqualTo(144);
         assertThat(hex(message, 0, 16)).isEqualTo("90000000" + "00000000" + "0700000000000000");
-        assertThat(hex(message, 16, 56)).isEqualTo(
-                "0300000000000000" + "0100000000000000" + "0100000000000000" + "0100000000000000" + "0065cd1d" + "0065cd1d");
-        assertThat(hex(message, 56, 144)).isEqualTo("8877665544332211" + "0110000000000000" + "0900000000000000"
-                + "0100000000000000" + "ffffffffffffffff" + "0500000000000000" + "02000000" + "ffc99a3b" + "00000000"
-                + "a4810000" + "01000000" + "e8030000" + "64000000" + "00000000" + "00100000" + "00000000");
+        assertThat(hex(message, 16, 56))
+                .isEqualTo("0300000000000000" + "0100000000000000" + "0100000000000000" + "0100000000000000"
+                        + "0065cd1d" + "0065cd1d");
+        assertThat(hex(message, 56, 144))
+                .isEqualTo("8877665544332211" + "0110000000000000" + "0900000000000000"
+                        + "0100000000000000" + "ffffffffffffffff" + "0500000000000000" + "02000000" + "ffc99a3b"
+                        + "00000000"
+                        + "a4810000" + "01000000" + "e8030000" + "64000000" + "00000000" + "00100000" + "00000000");
     }
 
     @Test
     void errorHasNoBody() {
         ByteBuffer message = ByteBuffer.allocate(200);
-        assertThat(new FuseResponse(message).putLong(5).complete(9, Errno.ENOENT)).isEqualTo(16);
+        assertThat(new FuseResponse(message).putLong(5).complete(9, Errno.ENOENT))
+                .isEqualTo(16);
         assertThat(hex(message, 0, 16)).isEqualTo("10000000" + "feffffff" + "0900000000000000");
     }
 
@@ -97,11 +105,13 @@ class CodecTest {
     void padsDirentsAndStopsWhenFull() {
         ByteBuffer message = ByteBuffer.allocate(200);
         FuseResponse response = new FuseResponse(message);
-        assertThat(response.putName(new byte[] {'a', 'b'}, 3, FILE, 40, false, 0, 0, 0)).isTrue();
-        assertThat(response.putName(new byte[] {'c'}, 4, FILE, 40, false, 0, 0, 0)).isFalse();
+        assertThat(response.putName(new byte[] {'a', 'b'}, 3, FILE, 40, false, 0, 0, 0))
+                .isTrue();
+        assertThat(response.putName(new byte[] {'c'}, 4, FILE, 40, false, 0, 0, 0))
+                .isFalse();
         assertThat(response.complete(7, 0)).isEqualTo(48);
-        assertThat(hex(message, 16, 48)).isEqualTo(
-                "8877665544332211" + "0300000000000000" + "02000000" + "08000000" + "6162" + "000000000000");
+        assertThat(hex(message, 16, 48))
+                .isEqualTo("8877665544332211" + "0300000000000000" + "02000000" + "08000000" + "6162" + "000000000000");
     }
 
     /** The kernel receives the header and all parts as one message. */

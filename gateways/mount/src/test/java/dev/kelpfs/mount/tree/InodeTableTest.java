@@ -62,7 +62,9 @@ class InodeTableTest {
         Inode last = lookup(directory, "file4999", 5099, FILE);
         assertThat(nodes.size()).isEqualTo(5002);
         nodes.forget(directory.id(), 1);
-        assertThat(nodes.path(last)).as("a directory is retained while it has known children").hasValue("/top/directory/file4999");
+        assertThat(nodes.path(last))
+                .as("a directory is retained while it has known children")
+                .hasValue("/top/directory/file4999");
         for (int i = 0; i < 5000; i++) {
             Inode file = nodes.find(directory, "file" + i).orElseThrow();
             nodes.forget(file.id(), file == last ? 2 : 1);
@@ -84,6 +86,8 @@ class InodeTableTest {
         assertThat(nodes.path(open)).as("its name now refers to another file").isEmpty();
         nodes.moveFile(nodes.root(), "b", nodes.root(), "c", 1);
         assertThat(nodes.path(open)).contains("/top/c");
-        assertThat(nodes.find(nodes.root(), "b")).as("a late event does not take the name from the newer file").contains(newer);
+        assertThat(nodes.find(nodes.root(), "b"))
+                .as("a late event does not take the name from the newer file")
+                .contains(newer);
     }
 }

@@ -46,6 +46,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     private static final long MAX_DELAY_NANOS = Duration.ofMinutes(5).toNanos();
     /** Records are buffered for the time their bucket has been in use, divided by this value. */
     private static final int DELAY_DIVISOR = 10;
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     private final LogDelivery delivery;
@@ -53,16 +54,21 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     private final Ticker ticker;
     /** Logged requests whose response is not complete yet. */
     private final Map<Request, AccessRecord> running = new ConcurrentHashMap<>();
+
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
     /** So are the mutable fields below. */
     @GuardedBy("lock")
     private final Map<LogSource, Batch> batches = new HashMap<>();
+
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-access-logs").unstarted(this::run);
+
     @GuardedBy("lock")
     private long bufferedChars;
+
     @GuardedBy("lock")
     private long dropped;
+
     @GuardedBy("lock")
     private boolean isClosed;
 
@@ -84,10 +90,15 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     }
 
     public static AccessLogs start(
-            ObjectTree objects, UploadAttributes attributes, Encryption encryption, InstantSource clock, Ticker ticker,
+            ObjectTree objects,
+            UploadAttributes attributes,
+            Encryption encryption,
+            InstantSource clock,
+            Ticker ticker,
             RandomGenerator random) {
         ObjectWriter writer = new ObjectWriter(objects, clock);
-        AccessLogs logs = new AccessLogs(new LogDelivery(objects, writer, attributes, encryption, clock, random), clock, ticker);
+        AccessLogs logs =
+                new AccessLogs(new LogDelivery(objects, writer, attributes, encryption, clock, random), clock, ticker);
         logs.thread.start();
         return logs;
     }
@@ -122,7 +133,11 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         ByteString target = bucket.getExtendedOrThrow(LoggingHandlers.ATTRIBUTE);
         String owner = ObjectAttributes.owner(bucket);
         LogSource source = new LogSource(
-                bucket.getName(), owner, BucketConfiguration.region(bucket), target, begin.atZone(ZoneOffset.UTC).toLocalDate());
+                bucket.getName(),
+                owner,
+                BucketConfiguration.region(bucket),
+                target,
+                begin.atZone(ZoneOffset.UTC).toLocalDate());
         add(source, record.lines(owner, begin, nanos));
     }
 
@@ -139,7 +154,9 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
             if (isNew || now - batch.latest > MAX_DELAY_NANOS) batch.inUseSince = now;
             batch.latest = now;
             boolean isFirst = batch.lines.isEmpty();
-            if (isFirst) batch.due = now + Math.clamp((now - batch.inUseSince) / DELAY_DIVISOR, MIN_DELAY_NANOS, MAX_DELAY_NANOS);
+            if (isFirst)
+                batch.due =
+                        now + Math.clamp((now - batch.inUseSince) / DELAY_DIVISOR, MIN_DELAY_NANOS, MAX_DELAY_NANOS);
             batch.lines.append(lines);
             bufferedChars += lines.length();
             boolean isFull = batch.lines.length() >= MAX_OBJECT_CHARS;
@@ -175,7 +192,8 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
                 }
                 Batch batch = first.get().getValue();
                 long wait = batch.due - now;
-                if (wait <= 0 || isClosed) return Optional.of(new Due(first.get().getKey(), take(batch)));
+                if (wait <= 0 || isClosed)
+                    return Optional.of(new Due(first.get().getKey(), take(batch)));
                 changed.awaitNanos(wait);
             }
         } finally {
@@ -198,7 +216,10 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         try {
             delivery.write(due.source, due.lines.getBytes(StandardCharsets.UTF_8));
         } catch (IOException | RuntimeException failed) {
-            LOG.error("failed to write the access log of bucket {}; records are lost: {}", due.source.bucket(), failed.getMessage());
+            LOG.error(
+                    "failed to write the access log of bucket {}; records are lost: {}",
+                    due.source.bucket(),
+                    failed.getMessage());
         }
     }
 

@@ -36,7 +36,11 @@ final class LogDelivery {
     private final RandomGenerator random;
 
     LogDelivery(
-            ObjectTree objects, ObjectWriter writer, UploadAttributes attributes, Encryption encryption, InstantSource clock,
+            ObjectTree objects,
+            ObjectWriter writer,
+            UploadAttributes attributes,
+            Encryption encryption,
+            InstantSource clock,
             RandomGenerator random) {
         this.objects = objects;
         this.writer = writer;
@@ -55,25 +59,42 @@ final class LogDelivery {
      * @throws dev.kelpfs.s3.protocol.S3Exception InvalidTargetBucketForLogging if the target is missing, has a
      *     different owner or does not allow log delivery
      */
-    static Entry require(ObjectTree objects, String target, String key, String source, String owner) throws IOException {
-        Entry bucket = objects.findBucket(target).filter(found -> ObjectAttributes.owner(found).equals(owner))
+    static Entry require(ObjectTree objects, String target, String key, String source, String owner)
+            throws IOException {
+        Entry bucket = objects.findBucket(target)
+                .filter(found -> ObjectAttributes.owner(found).equals(owner))
                 .orElseThrow(() -> S3Error.INVALID_TARGET_FOR_LOGGING.failure(
                         "The target bucket for logging does not exist, or is not owned by you: " + target));
         if (isAllowed(bucket, key, source, owner)) return bucket;
-        throw S3Error.INVALID_TARGET_FOR_LOGGING.failure("Bucket " + target + " must grant s3:PutObject to the service " + SERVICE + " in its policy, or WRITE to the log delivery group in its ACL (log-delivery-write)");
+        throw S3Error.INVALID_TARGET_FOR_LOGGING.failure("Bucket " + target + " must grant s3:PutObject to the service "
+                + SERVICE + " in its policy, or WRITE to the log delivery group in its ACL (log-delivery-write)");
     }
 
     private static boolean isAllowed(Entry target, String key, String source, String owner) {
         ByteString policy = target.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY);
         Map<String, List<String>> keys = Map.of(
-                "aws:sourcearn", List.of("arn:aws:s3:::" + source), "aws:sourceaccount", List.of(owner, LogTarget.ACCOUNT),
-                "aws:securetransport", List.of("true"), "aws:principalisawsservice", List.of("true"));
-        PolicyRequest request = new PolicyRequest(List.of(SERVICE), "s3:PutObject", "arn:aws:s3:::" + target.getName() + "/" + key,
+                "aws:sourcearn",
+                List.of("arn:aws:s3:::" + source),
+                "aws:sourceaccount",
+                List.of(owner, LogTarget.ACCOUNT),
+                "aws:securetransport",
+                List.of("true"),
+                "aws:principalisawsservice",
+                List.of("true"));
+        PolicyRequest request = new PolicyRequest(
+                List.of(SERVICE),
+                "s3:PutObject",
+                "arn:aws:s3:::" + target.getName() + "/" + key,
                 name -> keys.getOrDefault(name, List.of()));
-        return switch (policy.isEmpty() ? Decision.NONE : Policy.stored(policy.toStringUtf8(), problem -> { }).decide(request)) {
+        return switch (policy.isEmpty()
+                ? Decision.NONE
+                : Policy.stored(policy.toStringUtf8(), problem -> {}).decide(request)) {
             case ALLOW -> true;
             case DENY -> false;
-            case NONE -> ObjectAttributes.rules(target).effective(ObjectAttributes.acl(target)).allowsLogDelivery();
+            case NONE ->
+                ObjectAttributes.rules(target)
+                        .effective(ObjectAttributes.acl(target))
+                        .allowsLogDelivery();
         };
     }
 
@@ -86,11 +107,18 @@ final class LogDelivery {
         LogTarget target = LogTarget.parse(source.target().toByteArray()).orElseThrow(S3Error.MALFORMED_XML::failure);
         byte[] unique = new byte[Long.BYTES];
         random.nextBytes(unique);
-        String key = target.key(source, clock.instant(), HexFormat.of().withUpperCase().formatHex(unique));
+        String key = target.key(
+                source, clock.instant(), HexFormat.of().withUpperCase().formatHex(unique));
         Entry bucket = require(objects, target.bucket(), key, source.bucket(), source.owner());
         Identity owner = Identity.of("log delivery", new Identity.Account(source.owner(), source.owner()), List.of());
         Map<String, ByteString> all = attributes.of(EmptyHttpHeaders.INSTANCE, owner, target.bucket());
-        writer.write(new ObjectAddress(target.bucket(), key), new ByteArrayInputStream(lines), lines.length, "text/plain",
-                encryption.forObject(EmptyHttpHeaders.INSTANCE, bucket), () -> all, current -> { });
+        writer.write(
+                new ObjectAddress(target.bucket(), key),
+                new ByteArrayInputStream(lines),
+                lines.length,
+                "text/plain",
+                encryption.forObject(EmptyHttpHeaders.INSTANCE, bucket),
+                () -> all,
+                current -> {});
     }
 }

@@ -24,9 +24,12 @@ record LogTarget(String bucket, String prefix, KeyFormat keyFormat) {
 
     private static final Set<String> KNOWN = Set.of("TargetBucket", "TargetPrefix", "TargetObjectKeyFormat");
     private static final String FORMAT = "TargetObjectKeyFormat";
-    private static final DateTimeFormatter FOLDERS = DateTimeFormatter.ofPattern("uuuu/MM/dd/").withZone(ZoneOffset.UTC);
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("uuuu-MM-dd-00-00-00-").withZone(ZoneOffset.UTC);
-    private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("uuuu-MM-dd-HH-mm-ss-").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter FOLDERS =
+            DateTimeFormatter.ofPattern("uuuu/MM/dd/").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter DAY =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd-00-00-00-").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter SECOND =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd-HH-mm-ss-").withZone(ZoneOffset.UTC);
 
     /** The format of a log object's key after the prefix. */
     enum KeyFormat {
@@ -49,8 +52,12 @@ record LogTarget(String bucket, String prefix, KeyFormat keyFormat) {
         XmlElement status = XmlElement.parse(document, ROOT);
         if (status.children().isEmpty()) return Optional.empty();
         XmlElement log = status.child("LoggingEnabled").orElseThrow(S3Error.MALFORMED_XML::failure);
-        if (log.child("TargetGrants").filter(grants -> !grants.children().isEmpty()).isPresent()) {
-            throw S3Error.NOT_IMPLEMENTED.failure("TargetGrants are not supported; log objects belong to the target bucket's owner, so grant" + " read access in its policy");
+        if (log.child("TargetGrants")
+                .filter(grants -> !grants.children().isEmpty())
+                .isPresent()) {
+            throw S3Error.NOT_IMPLEMENTED.failure(
+                    "TargetGrants are not supported; log objects belong to the target bucket's owner, so grant"
+                            + " read access in its policy");
         }
         for (XmlElement child : log.children()) {
             if (KNOWN.contains(child.name()) || child.name().equals("TargetGrants")) continue;
@@ -60,12 +67,14 @@ record LogTarget(String bucket, String prefix, KeyFormat keyFormat) {
         if (bucket.isEmpty() || log.child("TargetPrefix").isEmpty()) {
             throw S3Error.MALFORMED_XML.failure("LoggingEnabled requires a TargetBucket and a TargetPrefix");
         }
-        return Optional.of(new LogTarget(bucket, log.child("TargetPrefix").get().exactText(), keyFormat(log.child(FORMAT))));
+        return Optional.of(
+                new LogTarget(bucket, log.child("TargetPrefix").get().exactText(), keyFormat(log.child(FORMAT))));
     }
 
     private static KeyFormat keyFormat(Optional<XmlElement> format) {
         if (format.isEmpty()) return KeyFormat.DEFAULT;
-        if (format.get().children().size() != 1) throw S3Error.MALFORMED_XML.failure(FORMAT + " must contain either SimplePrefix or PartitionedPrefix");
+        if (format.get().children().size() != 1)
+            throw S3Error.MALFORMED_XML.failure(FORMAT + " must contain either SimplePrefix or PartitionedPrefix");
         XmlElement kind = format.get().children().getFirst();
         return switch (kind.name() + "/" + kind.text("PartitionDateSource")) {
             case "SimplePrefix/" -> KeyFormat.SIMPLE;
@@ -77,10 +86,13 @@ record LogTarget(String bucket, String prefix, KeyFormat keyFormat) {
 
     /** Serializes this target as an XML document. */
     String document() {
-        XmlWriter xml = XmlWriter.document(ROOT).open("LoggingEnabled").text("TargetBucket", bucket).text("TargetPrefix", prefix);
+        XmlWriter xml = XmlWriter.document(ROOT)
+                .open("LoggingEnabled")
+                .text("TargetBucket", bucket)
+                .text("TargetPrefix", prefix);
         if (keyFormat != KeyFormat.DEFAULT) xml.open(FORMAT);
         switch (keyFormat) {
-            case DEFAULT -> { }
+            case DEFAULT -> {}
             case SIMPLE -> xml.text("SimplePrefix", "");
             case BY_EVENT -> xml.open("PartitionedPrefix").text("PartitionDateSource", "EventTime");
             case BY_DELIVERY -> xml.open("PartitionedPrefix").text("PartitionDateSource", "DeliveryTime");
@@ -98,10 +110,12 @@ record LogTarget(String bucket, String prefix, KeyFormat keyFormat) {
     String key(LogSource source, Instant now, String unique) {
         Instant day = source.day().atStartOfDay().toInstant(ZoneOffset.UTC);
         String folders = ACCOUNT + "/" + source.region() + "/" + source.bucket() + "/";
-        return prefix + switch (keyFormat) {
-            case DEFAULT, SIMPLE -> SECOND.format(now);
-            case BY_EVENT -> folders + FOLDERS.format(day) + DAY.format(day);
-            case BY_DELIVERY -> folders + FOLDERS.format(now) + SECOND.format(now);
-        } + unique;
+        return prefix
+                + switch (keyFormat) {
+                    case DEFAULT, SIMPLE -> SECOND.format(now);
+                    case BY_EVENT -> folders + FOLDERS.format(day) + DAY.format(day);
+                    case BY_DELIVERY -> folders + FOLDERS.format(now) + SECOND.format(now);
+                }
+                + unique;
     }
 }

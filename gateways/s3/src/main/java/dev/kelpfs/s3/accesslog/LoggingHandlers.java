@@ -28,18 +28,27 @@ public final class LoggingHandlers {
     public Response get(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         if (!bucket.containsExtended(ATTRIBUTE)) return XmlResponses.of(XmlWriter.document(LogTarget.ROOT));
-        return Response.of(200).header("Content-Type", "application/xml").body(bucket.getExtendedOrThrow(ATTRIBUTE).toByteArray());
+        return Response.of(200)
+                .header("Content-Type", "application/xml")
+                .body(bucket.getExtendedOrThrow(ATTRIBUTE).toByteArray());
     }
 
     public Response put(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         Optional<LogTarget> target = LogTarget.parse(call.document());
         if (target.isPresent()) {
-            LogDelivery.require(objects, target.get().bucket(), target.get().prefix(), call.bucket(), ObjectAttributes.owner(bucket));
+            LogDelivery.require(
+                    objects,
+                    target.get().bucket(),
+                    target.get().prefix(),
+                    call.bucket(),
+                    ObjectAttributes.owner(bucket));
         }
         settings.change(call.bucket(), entry -> {
             if (target.isEmpty()) entry.removeExtended(ATTRIBUTE);
-            else entry.putExtended(ATTRIBUTE, ByteString.copyFromUtf8(target.get().document()));
+            else
+                entry.putExtended(
+                        ATTRIBUTE, ByteString.copyFromUtf8(target.get().document()));
         });
         return Response.of(200);
     }

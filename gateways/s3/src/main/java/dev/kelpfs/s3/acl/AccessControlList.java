@@ -44,7 +44,9 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
             String uri = field(grantee, "URI").getStringValue();
             String name = uri.isEmpty() ? field(grantee, "ID").getStringValue() : uri;
             Arrays.stream(AclPermission.values())
-                    .filter(permission -> permission.name().equals(field(each.getStructValue(), "Permission").getStringValue()))
+                    .filter(permission -> permission
+                            .name()
+                            .equals(field(each.getStructValue(), "Permission").getStringValue()))
                     .forEach(permission -> grants.add(new AclGrant(name, permission)));
         }
         return new AccessControlList(owner, grants);
@@ -62,7 +64,8 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
     /** Returns whether the log delivery group has write permission. */
     public boolean allowsLogDelivery() {
         return grants.stream()
-                .anyMatch(grant -> grant.grantee().equals(AclGrant.LOG_DELIVERY) && grant.permission().includes(AclPermission.WRITE));
+                .anyMatch(grant -> grant.grantee().equals(AclGrant.LOG_DELIVERY)
+                        && grant.permission().includes(AclPermission.WRITE));
     }
 
     /** Returns the ACL as an attribute value. */
@@ -71,13 +74,18 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
         for (AclGrant grant : grants) {
             Struct grantee = Struct.newBuilder()
                     .putFields("Type", text(grant.isGroup() ? "Group" : "CanonicalUser"))
-                    .putFields(grant.isGroup() ? "URI" : "ID", text(grant.grantee())).build();
-            list.addValues(Value.newBuilder().setStructValue(Struct.newBuilder()
-                    .putFields("Grantee", Value.newBuilder().setStructValue(grantee).build())
-                    .putFields("Permission", text(grant.permission().name()))));
+                    .putFields(grant.isGroup() ? "URI" : "ID", text(grant.grantee()))
+                    .build();
+            list.addValues(Value.newBuilder()
+                    .setStructValue(Struct.newBuilder()
+                            .putFields(
+                                    "Grantee",
+                                    Value.newBuilder().setStructValue(grantee).build())
+                            .putFields("Permission", text(grant.permission().name()))));
         }
         try {
-            return ByteString.copyFromUtf8(JsonFormat.printer().omittingInsignificantWhitespace().print(list));
+            return ByteString.copyFromUtf8(
+                    JsonFormat.printer().omittingInsignificantWhitespace().print(list));
         } catch (InvalidProtocolBufferException impossible) {
             throw new IllegalStateException("cannot serialize strings as JSON", impossible);
         }
@@ -94,7 +102,9 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
      * @param isAnonymous whether the request is unsigned
      */
     public boolean allows(AclPermission requested, Account caller, boolean isAnonymous) {
-        return grants.stream().anyMatch(grant ->
-                !grant.grantee().equals(owner) && grant.permission().includes(requested) && grant.appliesTo(caller, isAnonymous));
+        return grants.stream()
+                .anyMatch(grant -> !grant.grantee().equals(owner)
+                        && grant.permission().includes(requested)
+                        && grant.appliesTo(caller, isAnonymous));
     }
 }

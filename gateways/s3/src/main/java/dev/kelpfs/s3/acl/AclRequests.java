@@ -47,7 +47,8 @@ public final class AclRequests {
      */
     public Optional<AccessControlList> ofHeaders(HttpHeaders headers, String owner, String bucketOwner) {
         String canned = headers.get("x-amz-acl");
-        boolean hasGrants = HeaderNames.anyStartsWith(headers, "x-amz-grant-") && HEADERS.keySet().stream().anyMatch(headers::contains);
+        boolean hasGrants = HeaderNames.anyStartsWith(headers, "x-amz-grant-")
+                && HEADERS.keySet().stream().anyMatch(headers::contains);
         if (canned != null && hasGrants) {
             throw S3Error.INVALID_REQUEST.failure("Specifying both Canned ACLs and Header Grants is not allowed");
         }
@@ -55,7 +56,8 @@ public final class AclRequests {
         if (!hasGrants) return Optional.empty();
         List<AclGrant> grants = new ArrayList<>();
         HEADERS.forEach((name, permission) -> headers.getAll(name).stream()
-                .flatMap(value -> Arrays.stream(value.split(","))).filter(each -> !each.isBlank())
+                .flatMap(value -> Arrays.stream(value.split(",")))
+                .filter(each -> !each.isBlank())
                 .forEach(each -> grants.add(new AclGrant(grantee(each.strip()), permission))));
         return Optional.of(new AccessControlList(owner, grants));
     }
@@ -63,7 +65,7 @@ public final class AclRequests {
     private static AccessControlList canned(String name, String owner, String bucketOwner) {
         List<AclGrant> grants = new ArrayList<>(List.of(new AclGrant(owner, AclPermission.FULL_CONTROL)));
         switch (name) {
-            case "private" -> { }
+            case "private" -> {}
             case "public-read" -> grants.add(new AclGrant(AclGrant.ALL_USERS, AclPermission.READ));
             case "public-read-write" -> {
                 grants.add(new AclGrant(AclGrant.ALL_USERS, AclPermission.READ));
@@ -71,18 +73,21 @@ public final class AclRequests {
             }
             case "authenticated-read" -> grants.add(new AclGrant(AclGrant.AUTHENTICATED_USERS, AclPermission.READ));
             case "bucket-owner-read" -> addForBucketOwner(grants, owner, bucketOwner, AclPermission.READ);
-            case "bucket-owner-full-control" -> addForBucketOwner(grants, owner, bucketOwner, AclPermission.FULL_CONTROL);
+            case "bucket-owner-full-control" ->
+                addForBucketOwner(grants, owner, bucketOwner, AclPermission.FULL_CONTROL);
             case "log-delivery-write" -> {
                 grants.add(new AclGrant(AclGrant.LOG_DELIVERY, AclPermission.WRITE));
                 grants.add(new AclGrant(AclGrant.LOG_DELIVERY, AclPermission.READ_ACP));
             }
-            case "aws-exec-read" -> throw S3Error.NOT_IMPLEMENTED.failure("aws-exec-read is specific to Amazon EC2 and is not supported");
+            case "aws-exec-read" ->
+                throw S3Error.NOT_IMPLEMENTED.failure("aws-exec-read is specific to Amazon EC2 and is not supported");
             default -> throw S3Error.INVALID_ARGUMENT.failure("x-amz-acl must be one of the canned ACLs, got " + name);
         }
         return new AccessControlList(owner, grants);
     }
 
-    private static void addForBucketOwner(List<AclGrant> grants, String owner, String bucketOwner, AclPermission permission) {
+    private static void addForBucketOwner(
+            List<AclGrant> grants, String owner, String bucketOwner, AclPermission permission) {
         if (!owner.equals(bucketOwner)) grants.add(new AclGrant(bucketOwner, permission));
     }
 
@@ -94,7 +99,9 @@ public final class AclRequests {
             case "id" -> requireAccount(value);
             case "uri" -> group(value);
             case "emailAddress" -> ofEmail(value);
-            default -> throw S3Error.INVALID_ARGUMENT.failure("a grantee must be id=..., uri=... or emailAddress=..., got " + text);
+            default ->
+                throw S3Error.INVALID_ARGUMENT.failure(
+                        "a grantee must be id=..., uri=... or emailAddress=..., got " + text);
         };
     }
 
@@ -108,7 +115,8 @@ public final class AclRequests {
     }
 
     private static String group(String uri) {
-        if (List.of(AclGrant.ALL_USERS, AclGrant.AUTHENTICATED_USERS, AclGrant.LOG_DELIVERY).contains(uri)) return uri;
+        if (List.of(AclGrant.ALL_USERS, AclGrant.AUTHENTICATED_USERS, AclGrant.LOG_DELIVERY)
+                .contains(uri)) return uri;
         throw S3Error.INVALID_ARGUMENT.failure("Invalid group uri: " + uri);
     }
 
@@ -120,16 +128,23 @@ public final class AclRequests {
     public AccessControlList ofDocument(byte[] document, String owner) {
         XmlElement policy = XmlElement.parse(document, "AccessControlPolicy");
         String named = policy.child("Owner").map(each -> each.text("ID")).orElse("");
-        if (!named.isEmpty() && !named.equals(owner)) throw S3Error.ACCESS_DENIED.failure("the owner cannot be changed");
+        if (!named.isEmpty() && !named.equals(owner))
+            throw S3Error.ACCESS_DENIED.failure("the owner cannot be changed");
         XmlElement list = policy.child("AccessControlList").orElseThrow(S3Error.MALFORMED_XML::failure);
-        if (list.children("Grant").size() > MAX_GRANTS) throw S3Error.MALFORMED_XML.failure("an ACL can have at most " + MAX_GRANTS + " grants");
+        if (list.children("Grant").size() > MAX_GRANTS)
+            throw S3Error.MALFORMED_XML.failure("an ACL can have at most " + MAX_GRANTS + " grants");
         List<AclGrant> grants = new ArrayList<>();
         for (XmlElement grant : list.children("Grant")) {
             XmlElement grantee = grant.child("Grantee").orElseThrow(S3Error.MALFORMED_XML::failure);
-            String name = grantee.child("URI").isPresent() ? group(grantee.text("URI"))
-                    : grantee.child("EmailAddress").isPresent() ? ofEmail(grantee.text("EmailAddress")) : requireAccount(grantee.text("ID"));
+            String name = grantee.child("URI").isPresent()
+                    ? group(grantee.text("URI"))
+                    : grantee.child("EmailAddress").isPresent()
+                            ? ofEmail(grantee.text("EmailAddress"))
+                            : requireAccount(grantee.text("ID"));
             AclPermission permission = Arrays.stream(AclPermission.values())
-                    .filter(each -> each.name().equals(grant.text("Permission"))).findFirst().orElseThrow(S3Error.MALFORMED_XML::failure);
+                    .filter(each -> each.name().equals(grant.text("Permission")))
+                    .findFirst()
+                    .orElseThrow(S3Error.MALFORMED_XML::failure);
             grants.add(new AclGrant(name, permission));
         }
         return new AccessControlList(owner, grants);
@@ -138,15 +153,22 @@ public final class AclRequests {
     /** Returns an ACL as an {@code AccessControlPolicy} XML document. */
     public XmlWriter document(AccessControlList list) {
         XmlWriter xml = XmlWriter.document("AccessControlPolicy");
-        xml.open("Owner").text("ID", list.owner()).text("DisplayName", displayName(list.owner())).close();
+        xml.open("Owner")
+                .text("ID", list.owner())
+                .text("DisplayName", displayName(list.owner()))
+                .close();
         xml.open("AccessControlList");
         for (AclGrant grant : list.grants()) {
             xml.open("Grant");
             if (grant.isGroup()) {
-                xml.open("Grantee", XSI_TYPE.formatted("Group")).text("URI", grant.grantee()).close();
+                xml.open("Grantee", XSI_TYPE.formatted("Group"))
+                        .text("URI", grant.grantee())
+                        .close();
             } else {
                 xml.open("Grantee", XSI_TYPE.formatted("CanonicalUser"))
-                        .text("ID", grant.grantee()).text("DisplayName", displayName(grant.grantee())).close();
+                        .text("ID", grant.grantee())
+                        .text("DisplayName", displayName(grant.grantee()))
+                        .close();
             }
             xml.text("Permission", grant.permission().name()).close();
         }

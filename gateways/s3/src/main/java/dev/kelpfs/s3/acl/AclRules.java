@@ -19,7 +19,9 @@ public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, Strin
      */
     public static AclRules of(Map<String, ByteString> bucket, String bucketOwner) {
         return new AclRules(
-                ObjectOwnership.stored(bucket).orElse(ObjectOwnership.OBJECT_WRITER), PublicAccessBlock.stored(bucket), bucketOwner);
+                ObjectOwnership.stored(bucket).orElse(ObjectOwnership.OBJECT_WRITER),
+                PublicAccessBlock.stored(bucket),
+                bucketOwner);
     }
 
     /**
@@ -29,8 +31,10 @@ public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, Strin
      *     any effect
      */
     public static void requireOwnership(ObjectOwnership requested, AccessControlList list) {
-        boolean isOwnerOnly = list.grants().equals(AccessControlList.ofOwner(list.owner()).grants());
-        if (requested == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnerOnly) throw S3Error.INVALID_ACL_WITH_OWNERSHIP.failure();
+        boolean isOwnerOnly =
+                list.grants().equals(AccessControlList.ofOwner(list.owner()).grants());
+        if (requested == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnerOnly)
+            throw S3Error.INVALID_ACL_WITH_OWNERSHIP.failure();
     }
 
     /**
@@ -48,8 +52,10 @@ public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, Strin
      * @throws dev.kelpfs.s3.protocol.S3Exception AccessControlListNotSupported or AccessDenied
      */
     public AccessControlList require(AccessControlList list) {
-        boolean isOwnerOnly = list.grants().equals(AccessControlList.ofOwner(bucketOwner).grants());
-        if (ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnerOnly) throw S3Error.ACL_NOT_SUPPORTED.failure();
+        boolean isOwnerOnly =
+                list.grants().equals(AccessControlList.ofOwner(bucketOwner).grants());
+        if (ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnerOnly)
+            throw S3Error.ACL_NOT_SUPPORTED.failure();
         if (block.has(Part.BLOCK_PUBLIC_ACLS) && list.isPublic()) {
             throw S3Error.ACCESS_DENIED.failure("the bucket blocks public ACLs");
         }
@@ -65,6 +71,8 @@ public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, Strin
     public AccessControlList effective(AccessControlList list) {
         if (ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED) return new AccessControlList(list.owner(), List.of());
         if (!block.has(Part.IGNORE_PUBLIC_ACLS)) return list;
-        return new AccessControlList(list.owner(), list.grants().stream().filter(grant -> !grant.isPublic()).toList());
+        return new AccessControlList(
+                list.owner(),
+                list.grants().stream().filter(grant -> !grant.isPublic()).toList());
     }
 }

@@ -37,9 +37,12 @@ public enum ObjectOwnership {
      * @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML if the name is unknown
      */
     public static ObjectOwnership of(String text) {
-        return Arrays.stream(values()).filter(each -> each.text.equals(text)).findFirst()
+        return Arrays.stream(values())
+                .filter(each -> each.text.equals(text))
+                .findFirst()
                 .orElseThrow(() -> S3Error.MALFORMED_XML.failure(
-                        "ObjectOwnership must be BucketOwnerEnforced, BucketOwnerPreferred or ObjectWriter, got \"" + text + "\""));
+                        "ObjectOwnership must be BucketOwnerEnforced, BucketOwnerPreferred or ObjectWriter, got \""
+                                + text + "\""));
     }
 
     /**
@@ -59,7 +62,8 @@ public enum ObjectOwnership {
      * @param canned the value of the {@code x-amz-acl} header; empty if absent
      */
     String ownerOf(String uploader, String bucketOwner, String canned) {
-        boolean belongsToBucketOwner = this == BUCKET_OWNER_ENFORCED || (this == BUCKET_OWNER_PREFERRED && canned.equals(FOR_BUCKET_OWNER));
+        boolean belongsToBucketOwner =
+                this == BUCKET_OWNER_ENFORCED || (this == BUCKET_OWNER_PREFERRED && canned.equals(FOR_BUCKET_OWNER));
         return belongsToBucketOwner && !bucketOwner.isEmpty() ? bucketOwner : uploader;
     }
 }

@@ -49,7 +49,9 @@ public record PublicAccessBlock(Set<Part> parts) {
         ByteString stored = bucket.getOrDefault(ATTRIBUTE, ByteString.EMPTY);
         if (stored.isEmpty()) return NONE;
         Set<String> names = Set.of(stored.toStringUtf8().split(","));
-        return new PublicAccessBlock(Arrays.stream(Part.values()).filter(part -> names.contains(part.text)).collect(Collectors.toSet()));
+        return new PublicAccessBlock(Arrays.stream(Part.values())
+                .filter(part -> names.contains(part.text))
+                .collect(Collectors.toSet()));
     }
 
     /**
@@ -72,7 +74,8 @@ public record PublicAccessBlock(Set<Part> parts) {
 
     /** Returns the settings as an attribute value. */
     public ByteString toAttribute() {
-        return ByteString.copyFromUtf8(parts.stream().map(part -> part.text).sorted().collect(Collectors.joining(",")));
+        return ByteString.copyFromUtf8(
+                parts.stream().map(part -> part.text).sorted().collect(Collectors.joining(",")));
     }
 
     public XmlWriter document() {

@@ -77,14 +77,17 @@ final class AwsChunkedStream extends InputStream {
 
     private void nextChunk() throws IOException {
         if (inChunk) {
-            if (!line().isEmpty()) throw S3Error.INCOMPLETE_BODY.failure("a body chunk is longer than its header declares");
+            if (!line().isEmpty())
+                throw S3Error.INCOMPLETE_BODY.failure("a body chunk is longer than its header declares");
             if (signatures != null) signatures.endChunk(signature);
         }
         inChunk = true;
         String head = line();
         int semicolon = head.indexOf(';');
         remainingInChunk = length(semicolon < 0 ? head : head.substring(0, semicolon));
-        signature = semicolon >= 0 && head.startsWith(SIGNATURE, semicolon + 1) ? head.substring(semicolon + 1 + SIGNATURE.length()) : "";
+        signature = semicolon >= 0 && head.startsWith(SIGNATURE, semicolon + 1)
+                ? head.substring(semicolon + 1 + SIGNATURE.length())
+                : "";
         if (remainingInChunk == 0) end();
     }
 
@@ -110,7 +113,8 @@ final class AwsChunkedStream extends InputStream {
                 continue;
             }
             int colon = line.indexOf(':');
-            if (colon < 1 || trailer.size() == MAX_TRAILERS) throw S3Error.INCOMPLETE_BODY.failure("the body trailer is malformed");
+            if (colon < 1 || trailer.size() == MAX_TRAILERS)
+                throw S3Error.INCOMPLETE_BODY.failure("the body trailer is malformed");
             String name = line.substring(0, colon).strip().toLowerCase(Locale.ROOT);
             String value = line.substring(colon + 1).strip();
             if (name.equals(TRAILER_SIGNATURE)) {
@@ -127,7 +131,8 @@ final class AwsChunkedStream extends InputStream {
 
     private static long length(String hex) {
         if (hex.isEmpty() || hex.length() > 15 || !hex.chars().allMatch(c -> Character.digit(c, 16) >= 0)) {
-            throw S3Error.INCOMPLETE_BODY.failure("a body chunk must start with its length in hex, got \"" + hex + "\"");
+            throw S3Error.INCOMPLETE_BODY.failure(
+                    "a body chunk must start with its length in hex, got \"" + hex + "\"");
         }
         return Long.parseLong(hex, 16);
     }
@@ -153,7 +158,8 @@ final class AwsChunkedStream extends InputStream {
             if (!hasMore()) throw incompleteBody();
             char c = (char) (buffer[from++] & 0xff);
             if (c == '\n') return line.toString();
-            if (line.length() == MAX_LINE_BYTES) throw S3Error.INCOMPLETE_BODY.failure("a chunk framing line is too long");
+            if (line.length() == MAX_LINE_BYTES)
+                throw S3Error.INCOMPLETE_BODY.failure("a chunk framing line is too long");
             line.append(c);
         }
     }

@@ -51,8 +51,11 @@ public enum ChecksumAlgorithm {
     /** Looks up an algorithm by header name, ignoring case. */
     public static Optional<ChecksumAlgorithm> ofHeader(String name) {
         // Fast path: this is called for every object in a listing, and most have no checksum.
-        return name.isEmpty() ? Optional.empty()
-                : Arrays.stream(values()).filter(each -> each.header().equalsIgnoreCase(name)).findFirst();
+        return name.isEmpty()
+                ? Optional.empty()
+                : Arrays.stream(values())
+                        .filter(each -> each.header().equalsIgnoreCase(name))
+                        .findFirst();
     }
 
     /** Looks up an algorithm by name, ignoring case. */
@@ -80,7 +83,8 @@ public enum ChecksumAlgorithm {
 
             @Override
             public byte[] value() {
-                byte[] all = ByteBuffer.allocate(Long.BYTES).putLong(sum.getValue()).array();
+                byte[] all =
+                        ByteBuffer.allocate(Long.BYTES).putLong(sum.getValue()).array();
                 return Arrays.copyOfRange(all, Long.BYTES - bytes, Long.BYTES);
             }
         };

@@ -46,7 +46,8 @@ public final class ChecksumStream extends FilterInputStream {
      */
     public static ChecksumStream expecting(InputStream in, HttpHeaders headers) {
         Optional<ChecksumAlgorithm> sent = ExpectedContent.single(headers);
-        Optional<ChecksumAlgorithm> named = Optional.ofNullable(headers.get("x-amz-checksum-algorithm")).map(ExpectedContent::algorithm);
+        Optional<ChecksumAlgorithm> named =
+                Optional.ofNullable(headers.get("x-amz-checksum-algorithm")).map(ExpectedContent::algorithm);
         if (sent.isPresent() && named.isPresent()) ExpectedContent.requireSame(named.get(), sent.get());
         String expected = sent.map(each -> headers.get(each.header()).strip()).orElse("");
         return new ChecksumStream(Md5Stream.expecting(in, headers), sent.or(() -> named), expected);

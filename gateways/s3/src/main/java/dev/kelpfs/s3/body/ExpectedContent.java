@@ -22,10 +22,16 @@ import java.util.Set;
  * @param checksum the checksum in Base64; empty if it is in the trailer or only needs to be computed
  * @param inTrailer whether the checksum is in the trailer
  */
-record ExpectedContent(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgorithm> algorithm, Optional<String> checksum, boolean inTrailer) {
+record ExpectedContent(
+        long bytes,
+        Optional<byte[]> md5,
+        Optional<ChecksumAlgorithm> algorithm,
+        Optional<String> checksum,
+        boolean inTrailer) {
     private static final int MD5_BYTES = 16;
     private static final String CHECKSUM = "x-amz-checksum-";
-    private static final Set<String> CHECKSUM_OPTION_HEADERS = Set.of("x-amz-checksum-algorithm", "x-amz-checksum-type", "x-amz-checksum-mode");
+    private static final Set<String> CHECKSUM_OPTION_HEADERS =
+            Set.of("x-amz-checksum-algorithm", "x-amz-checksum-type", "x-amz-checksum-mode");
 
     /**
      * Parses the headers without reading the body.
@@ -36,26 +42,33 @@ record ExpectedContent(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgori
         requireKnown(request);
         Optional<ChecksumAlgorithm> sent = single(request.headers());
         Optional<ChecksumAlgorithm> named = request.header("x-amz-sdk-checksum-algorithm")
-                .or(() -> request.header("x-amz-checksum-algorithm")).map(ExpectedContent::algorithm);
+                .or(() -> request.header("x-amz-checksum-algorithm"))
+                .map(ExpectedContent::algorithm);
         boolean hasTrailer = payload instanceof Payload.Chunked chunked && chunked.hasTrailer();
         Optional<ChecksumAlgorithm> trailing =
                 hasTrailer ? request.header("x-amz-trailer").flatMap(ChecksumAlgorithm::ofHeader) : Optional.empty();
-        Optional<String> value = sent.flatMap(algorithm -> request.header(algorithm.header())).map(String::strip);
+        Optional<String> value =
+                sent.flatMap(algorithm -> request.header(algorithm.header())).map(String::strip);
         if (value.isPresent()) sent.get().requireWellFormed(value.get());
         Optional<ChecksumAlgorithm> given = sent.or(() -> trailing).or(() -> named);
         if (required.isPresent() && given.isPresent()) requireSame(required.get(), given.get());
         return new ExpectedContent(
-                length(request, payload), request.header("content-md5").map(ExpectedContent::md5), given.or(() -> required), value,
+                length(request, payload),
+                request.header("content-md5").map(ExpectedContent::md5),
+                given.or(() -> required),
+                value,
                 trailing.isPresent());
     }
 
     /** Rejects unknown checksum headers, since the client would assume that they were verified. */
     private static void requireKnown(Request request) {
-        if (!HeaderNames.anyStartsWith(request.headers(), CHECKSUM) && !request.headers().contains("x-amz-trailer")) return;
+        if (!HeaderNames.anyStartsWith(request.headers(), CHECKSUM)
+                && !request.headers().contains("x-amz-trailer")) return;
         for (String name : request.headers().names()) {
             String lower = name.toLowerCase(Locale.ROOT);
             boolean isChecksum = lower.startsWith(CHECKSUM) && !CHECKSUM_OPTION_HEADERS.contains(lower);
-            if (isChecksum && ChecksumAlgorithm.ofHeader(lower).isEmpty()) throw unsupported(lower.substring(CHECKSUM.length()));
+            if (isChecksum && ChecksumAlgorithm.ofHeader(lower).isEmpty())
+                throw unsupported(lower.substring(CHECKSUM.length()));
         }
         String trailer = request.header("x-amz-trailer").orElse("").toLowerCase(Locale.ROOT);
         if (trailer.startsWith(CHECKSUM) && ChecksumAlgorithm.ofHeader(trailer).isEmpty()) {
@@ -66,7 +79,11 @@ record ExpectedContent(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgori
     /** Like {@link #of}, but ignores the checksum headers. */
     static ExpectedContent withoutChecksum(Request request, Payload payload) {
         return new ExpectedContent(
-                length(request, payload), request.header("content-md5").map(ExpectedContent::md5), Optional.empty(), Optional.empty(), false);
+                length(request, payload),
+                request.header("content-md5").map(ExpectedContent::md5),
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     /**
@@ -76,15 +93,18 @@ record ExpectedContent(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgori
      */
     static Optional<ChecksumAlgorithm> single(HttpHeaders headers) {
         if (!HeaderNames.anyStartsWith(headers, CHECKSUM)) return Optional.empty();
-        List<ChecksumAlgorithm> sent = Arrays.stream(ChecksumAlgorithm.values()).filter(each -> headers.contains(each.header())).toList();
+        List<ChecksumAlgorithm> sent = Arrays.stream(ChecksumAlgorithm.values())
+                .filter(each -> headers.contains(each.header()))
+                .toList();
         if (sent.size() <= 1) return sent.stream().findFirst();
-        throw S3Error.INVALID_REQUEST.failure("Expecting a single x-amz-checksum- header. Multiple checksum Types are not allowed.");
+        throw S3Error.INVALID_REQUEST.failure(
+                "Expecting a single x-amz-checksum- header. Multiple checksum Types are not allowed.");
     }
 
     static void requireSame(ChecksumAlgorithm expected, ChecksumAlgorithm sent) {
         if (expected == sent) return;
-        throw S3Error.INVALID_REQUEST.failure("Checksum Type mismatch occurred, expected checksum Type: "
-                + expected + ", actual checksum Type: " + sent);
+        throw S3Error.INVALID_REQUEST.failure("Checksum Type mismatch occurred, expected checksum Type: " + expected
+                + ", actual checksum Type: " + sent);
     }
 
     static ChecksumAlgorithm algorithm(String name) {
@@ -92,8 +112,9 @@ record ExpectedContent(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgori
     }
 
     private static S3Exception unsupported(String name) {
-        return S3Error.INVALID_REQUEST.failure("Checksum algorithm provided is unsupported. Please try again with any of the valid types: "
-                + "[CRC32, CRC32C, CRC64NVME, SHA1, SHA256]; got " + name);
+        return S3Error.INVALID_REQUEST.failure(
+                "Checksum algorithm provided is unsupported. Please try again with any of the valid types: "
+                        + "[CRC32, CRC32C, CRC64NVME, SHA1, SHA256]; got " + name);
     }
 
     /**
@@ -118,14 +139,16 @@ record ExpectedContent(long bytes, Optional<byte[]> md5, Optional<ChecksumAlgori
 
     private static long length(Request request, Payload payload) {
         if (payload instanceof Payload.Chunked) {
-            String text = request.header("x-amz-decoded-content-length").orElseThrow(S3Error.MISSING_CONTENT_LENGTH::failure);
+            String text =
+                    request.header("x-amz-decoded-content-length").orElseThrow(S3Error.MISSING_CONTENT_LENGTH::failure);
             try {
                 long length = Long.parseLong(text);
                 if (length >= 0) return length;
             } catch (NumberFormatException noNumber) {
                 // Rejected below.
             }
-            throw S3Error.INVALID_ARGUMENT.failure("x-amz-decoded-content-length must be a number of bytes, got " + text);
+            throw S3Error.INVALID_ARGUMENT.failure(
+                    "x-amz-decoded-content-length must be a number of bytes, got " + text);
         }
         boolean isMissing = request.contentLength() == 0 && !request.headers().contains("content-length");
         if (isMissing) throw S3Error.MISSING_CONTENT_LENGTH.failure();

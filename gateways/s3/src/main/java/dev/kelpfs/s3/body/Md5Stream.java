@@ -50,7 +50,8 @@ final class Md5Stream extends FilterInputStream {
     }
 
     static RuntimeException mismatch(byte[] expected, byte[] actual) {
-        return S3Error.BAD_DIGEST.failure("The Content-MD5 you specified did not match what we received.")
+        return S3Error.BAD_DIGEST
+                .failure("The Content-MD5 you specified did not match what we received.")
                 .with("ExpectedDigest", Base64.getEncoder().encodeToString(expected))
                 .with("CalculatedDigest", Base64.getEncoder().encodeToString(actual));
     }

@@ -66,8 +66,10 @@ public final class UploadBody extends InputStream {
      * @param hasChecksum whether a checksum header applies to the body rather than to an object
      * @throws dev.kelpfs.s3.protocol.S3Exception EntityTooLarge
      */
-    public static byte[] document(Request request, Payload payload, int maxBytes, boolean hasChecksum) throws IOException {
-        UploadBody body = hasChecksum ? open(request, payload)
+    public static byte[] document(Request request, Payload payload, int maxBytes, boolean hasChecksum)
+            throws IOException {
+        UploadBody body = hasChecksum
+                ? open(request, payload)
                 : new UploadBody(request, payload, ExpectedContent.withoutChecksum(request, payload));
         if (body.expectedBytes() > maxBytes) throw tooLarge(maxBytes);
         byte[] all = body.readNBytes(maxBytes + 1);
@@ -116,14 +118,18 @@ public final class UploadBody extends InputStream {
         if (expected.bytes() >= 0 && bytes != expected.bytes()) throw wrongLength();
         String hash = sha256 == null ? signedHash : HexFormat.of().formatHex(sha256.digest());
         if (!hash.equals(signedHash)) {
-            throw S3Error.CONTENT_HASH_MISMATCH.failure().with("ClientComputedContentSHA256", signedHash)
+            throw S3Error.CONTENT_HASH_MISMATCH
+                    .failure()
+                    .with("ClientComputedContentSHA256", signedHash)
                     .with("S3ComputedContentSHA256", hash);
         }
         byte[] digest = md5 == null ? new byte[0] : md5.digest();
         if (md5 != null && !MessageDigest.isEqual(digest, expected.md5().orElseThrow())) {
             throw Md5Stream.mismatch(expected.md5().orElseThrow(), digest);
         }
-        if (sum != null) verifyChecksum(expected.algorithm().orElseThrow(), Base64.getEncoder().encodeToString(sum.value()));
+        if (sum != null)
+            verifyChecksum(
+                    expected.algorithm().orElseThrow(), Base64.getEncoder().encodeToString(sum.value()));
     }
 
     private void verifyChecksum(ChecksumAlgorithm algorithm, String actual) {
@@ -131,11 +137,13 @@ public final class UploadBody extends InputStream {
         if (expected.inTrailer() && chunks != null) {
             String name = algorithm.header().toLowerCase(Locale.ROOT);
             sent = Optional.ofNullable(chunks.trailer().get(name));
-            if (sent.isEmpty()) throw S3Error.INCOMPLETE_BODY.failure("trailer " + name + " was declared but is missing");
+            if (sent.isEmpty())
+                throw S3Error.INCOMPLETE_BODY.failure("trailer " + name + " was declared but is missing");
             algorithm.requireWellFormed(sent.get());
         }
         if (sent.isPresent() && !sent.get().equals(actual)) {
-            throw S3Error.BAD_DIGEST.failure("The " + algorithm + " you specified did not match the calculated checksum.");
+            throw S3Error.BAD_DIGEST.failure(
+                    "The " + algorithm + " you specified did not match the calculated checksum.");
         }
         checksum = Optional.of(new ObjectChecksum(algorithm, actual, false));
     }

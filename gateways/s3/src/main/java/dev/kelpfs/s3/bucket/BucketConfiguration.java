@@ -15,6 +15,7 @@ public final class BucketConfiguration {
      * requested.
      */
     public static final String LOCATION = "Kelp-Bucket-Location";
+
     private static final int MAX_TAGS = 50;
 
     private BucketConfiguration() {}
@@ -31,9 +32,13 @@ public final class BucketConfiguration {
         String location = configuration.text("LocationConstraint");
         if (!location.isEmpty()) bucket.putExtended(LOCATION, ByteString.copyFromUtf8(location));
         Map<String, String> tags = new LinkedHashMap<>();
-        configuration.child("Tags").ifPresent(set -> set.children("Tag")
-                .forEach(tag -> TagSet.add(tags, tag.text("Key"), tag.text("Value"), MAX_TAGS)));
-        if (!tags.isEmpty()) bucket.setContent(BucketMetadata.newBuilder().putAllTags(tags).build().toByteString());
+        configuration
+                .child("Tags")
+                .ifPresent(set -> set.children("Tag")
+                        .forEach(tag -> TagSet.add(tags, tag.text("Key"), tag.text("Value"), MAX_TAGS)));
+        if (!tags.isEmpty())
+            bucket.setContent(
+                    BucketMetadata.newBuilder().putAllTags(tags).build().toByteString());
     }
 
     /** Returns a bucket's region. */

@@ -40,6 +40,7 @@ import java.util.function.Supplier;
 public final class BucketHandlers {
     /** The attribute that holds the name of the identity that created the bucket. */
     public static final String CREATOR = "s3-identity-id";
+
     private static final int MAX_BUCKETS = 10_000;
     private static final int BUCKET_MODE = EntryMode.DIRECTORY | 0777;
 
@@ -54,7 +55,8 @@ public final class BucketHandlers {
      *
      * @param deletesObjects whether non-empty buckets can be deleted
      */
-    public BucketHandlers(ObjectTree objects, Supplier<Identities> identities, InstantSource clock, boolean deletesObjects) {
+    public BucketHandlers(
+            ObjectTree objects, Supplier<Identities> identities, InstantSource clock, boolean deletesObjects) {
         this.deletesObjects = deletesObjects;
         this.objects = objects;
         this.identities = identities;
@@ -94,14 +96,19 @@ public final class BucketHandlers {
 
     private static void requireName(String bucket) {
         if (BucketNames.isValid(bucket)) return;
-        throw S3Error.INVALID_BUCKET_NAME.failure("\"" + bucket + "\" is not a valid bucket name: use 3 to 63 lowercase letters, digits, dots and hyphens, and avoid" + " reserved patterns");
+        throw S3Error.INVALID_BUCKET_NAME.failure("\"" + bucket
+                + "\" is not a valid bucket name: use 3 to 63 lowercase letters, digits, dots and hyphens, and avoid"
+                + " reserved patterns");
     }
 
     private Entry.Builder entry(Identity owner) {
-        return Entry.newBuilder().setIsDirectory(true)
+        return Entry.newBuilder()
+                .setIsDirectory(true)
                 .setAttributes(ObjectWriter.times(clock.instant()).setFileMode(BUCKET_MODE))
                 .putExtended(CREATOR, ByteString.copyFromUtf8(owner.name()))
-                .putExtended(ObjectAttributes.OWNER, ByteString.copyFromUtf8(owner.account().id()));
+                .putExtended(
+                        ObjectAttributes.OWNER,
+                        ByteString.copyFromUtf8(owner.account().id()));
     }
 
     /**
@@ -134,7 +141,8 @@ public final class BucketHandlers {
     }
 
     private static boolean isOwner(Identity caller, Entry bucket) {
-        return caller.name().equals(bucket.getExtendedOrDefault(CREATOR, ByteString.EMPTY).toStringUtf8());
+        return caller.name()
+                .equals(bucket.getExtendedOrDefault(CREATOR, ByteString.EMPTY).toStringUtf8());
     }
 
     /**
@@ -161,8 +169,10 @@ public final class BucketHandlers {
         boolean[] found = {false};
         // The whole bucket is locked, so this needs no further locks.
         objects.files().list(directory, NameRange.ALL, entry -> {
-            boolean isUploads = entry.getName().equals(ObjectTree.UPLOADS) && directory.parent().equals(objects.files().buckets());
-            found[0] = ObjectTree.at(entry, false).isPresent() || ObjectTree.at(entry, true).isPresent();
+            boolean isUploads = entry.getName().equals(ObjectTree.UPLOADS)
+                    && directory.parent().equals(objects.files().buckets());
+            found[0] = ObjectTree.at(entry, false).isPresent()
+                    || ObjectTree.at(entry, true).isPresent();
             if (!isUploads && !found[0]) folders.add(entry);
             return isUploads || !found[0];
         });
@@ -174,7 +184,8 @@ public final class BucketHandlers {
     }
 
     public Response head(S3Call call) throws IOException {
-        return Response.of(200).header("x-amz-bucket-region", BucketConfiguration.region(objects.requireBucket(call.bucket())));
+        return Response.of(200)
+                .header("x-amz-bucket-region", BucketConfiguration.region(objects.requireBucket(call.bucket())));
     }
 
     /** Handles GetBucketLocation, which returns the region requested when the bucket was created. */
@@ -187,7 +198,8 @@ public final class BucketHandlers {
     public Response list(S3Call call) throws IOException {
         String limit = call.parameter("max-buckets");
         long maxBuckets = limit.isEmpty() ? MAX_BUCKETS : Numbers.atLeast(1, "max-buckets", limit);
-        if (maxBuckets > MAX_BUCKETS) throw S3Error.INVALID_ARGUMENT.failure("max-buckets must be at most " + MAX_BUCKETS + ", got " + limit);
+        if (maxBuckets > MAX_BUCKETS)
+            throw S3Error.INVALID_ARGUMENT.failure("max-buckets must be at most " + MAX_BUCKETS + ", got " + limit);
         String prefix = call.parameter("prefix");
         String after = ContinuationToken.lastName(call.parameter("continuation-token"));
         List<Entry> buckets = new ArrayList<>();
@@ -196,24 +208,39 @@ public final class BucketHandlers {
             return buckets.size() <= maxBuckets;
         });
         XmlWriter xml = XmlWriter.document("ListAllMyBucketsResult");
-        xml.open("Owner").text("ID", call.caller().account().id()).text("DisplayName", call.caller().account().displayName()).close();
+        xml.open("Owner")
+                .text("ID", call.caller().account().id())
+                .text("DisplayName", call.caller().account().displayName())
+                .close();
         xml.open("Buckets");
         for (Entry each : buckets.subList(0, (int) Math.min(maxBuckets, buckets.size()))) {
             Instant created = Instant.ofEpochSecond(each.getAttributes().getCrtime());
-            xml.open("Bucket").text("Name", each.getName()).text("CreationDate", XmlResponses.time(created)).close();
+            xml.open("Bucket")
+                    .text("Name", each.getName())
+                    .text("CreationDate", XmlResponses.time(created))
+                    .close();
         }
         xml.close();
         if (!prefix.isEmpty()) xml.text("Prefix", prefix);
-        if (buckets.size() > maxBuckets) xml.text("ContinuationToken", ContinuationToken.of(buckets.get((int) maxBuckets - 1).getName()));
+        if (buckets.size() > maxBuckets)
+            xml.text(
+                    "ContinuationToken",
+                    ContinuationToken.of(buckets.get((int) maxBuckets - 1).getName()));
         return XmlResponses.of(xml);
     }
 
     private boolean isVisible(Identity caller, Entry entry) {
-        return EntryMode.isDirectory(entry) && !entry.getName().startsWith(".")
-                && !identities.get().isCrossAccount(caller, ObjectAttributes.owner(entry)) && (isOwner(caller, entry)
+        return EntryMode.isDirectory(entry)
+                && !entry.getName().startsWith(".")
+                && !identities.get().isCrossAccount(caller, ObjectAttributes.owner(entry))
+                && (isOwner(caller, entry)
                         || caller.account().id().equals(ObjectAttributes.owner(entry))
-                        || caller.isAllowed(ActionKind.LIST, entry.getName(), "") || caller.decide(new PolicyRequest(
-                                List.of(), S3Operation.LIST_OBJECTS.policyAction(), "arn:aws:s3:::" + entry.getName(), key -> List.of()))
+                        || caller.isAllowed(ActionKind.LIST, entry.getName(), "")
+                        || caller.decide(new PolicyRequest(
+                                        List.of(),
+                                        S3Operation.LIST_OBJECTS.policyAction(),
+                                        "arn:aws:s3:::" + entry.getName(),
+                                        key -> List.of()))
                                 == Decision.ALLOW);
     }
 }

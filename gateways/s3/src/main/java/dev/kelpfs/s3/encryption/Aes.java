@@ -41,7 +41,10 @@ final class Aes {
      * @param iv the counter at offset 0
      */
     static byte[] counter(byte[] iv, long offset) {
-        byte[] bytes = new BigInteger(1, iv).add(BigInteger.valueOf(offset / BLOCK_BYTES)).mod(COUNTERS).toByteArray();
+        byte[] bytes = new BigInteger(1, iv)
+                .add(BigInteger.valueOf(offset / BLOCK_BYTES))
+                .mod(COUNTERS)
+                .toByteArray();
         byte[] counter = new byte[BLOCK_BYTES];
         int count = Math.min(bytes.length, BLOCK_BYTES);
         System.arraycopy(bytes, bytes.length - count, counter, BLOCK_BYTES - count, count);
@@ -70,7 +73,8 @@ final class Aes {
         return authenticated(Cipher.DECRYPT_MODE, key, nonce, associated).doFinal(sealed);
     }
 
-    private static Cipher authenticated(int mode, byte[] key, byte[] nonce, byte[] associated) throws GeneralSecurityException {
+    private static Cipher authenticated(int mode, byte[] key, byte[] nonce, byte[] associated)
+            throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
         cipher.updateAAD(associated);

@@ -33,7 +33,8 @@ public final class ContentEncryption {
      *
      * @param attributes the encryption attributes to store with the object or upload
      */
-    ContentEncryption(Optional<ObjectKey> key, SSEType type, Map<String, ByteString> attributes, RandomGenerator random) {
+    ContentEncryption(
+            Optional<ObjectKey> key, SSEType type, Map<String, ByteString> attributes, RandomGenerator random) {
         this.key = key;
         this.type = type;
         this.attributes = Map.copyOf(attributes);
@@ -50,16 +51,35 @@ public final class ContentEncryption {
 
     /** Writes a file. The parameters are the same as for {@link FileTree#write}. */
     public <P, T> T write(
-            FileTree files, EntryPath path, InputStream content, WriteSpec terms, Preparation<P> preparation,
-            ContentCommit.Step<P, T, IOException> step) throws IOException {
-        if (key.isEmpty()) return files.write(path, content, terms, written -> preparation.prepare(new Stored(written, Map.of())), step);
+            FileTree files,
+            EntryPath path,
+            InputStream content,
+            WriteSpec terms,
+            Preparation<P> preparation,
+            ContentCommit.Step<P, T, IOException> step)
+            throws IOException {
+        if (key.isEmpty())
+            return files.write(
+                    path, content, terms, written -> preparation.prepare(new Stored(written, Map.of())), step);
         byte[] iv = new byte[Aes.BLOCK_BYTES];
         random.nextBytes(iv);
         EncryptingStream encrypted = new EncryptingStream(content, key.get().bytes(), iv);
         WriteSpec ciphertextTerms = new WriteSpec(
-                WriteSpec.NOT_COMPRESSED, terms.expectedBytes(), terms.offset(), terms.modifiedNanos(), terms.place(), terms.ttl(),
-                terms.synced(), terms.chunkBytes(), terms.inlining());
-        return files.write(path, encrypted, ciphertextTerms, written -> preparation.prepare(describe(written, encrypted, iv)), step);
+                WriteSpec.NOT_COMPRESSED,
+                terms.expectedBytes(),
+                terms.offset(),
+                terms.modifiedNanos(),
+                terms.place(),
+                terms.ttl(),
+                terms.synced(),
+                terms.chunkBytes(),
+                terms.inlining());
+        return files.write(
+                path,
+                encrypted,
+                ciphertextTerms,
+                written -> preparation.prepare(describe(written, encrypted, iv)),
+                step);
     }
 
     /** Validates stored content and creates the value to commit with it. */
@@ -72,8 +92,12 @@ public final class ContentEncryption {
         KeyRecord stored = key.orElseThrow().sealed().with(key.get().bytes(), iv);
         List<FileChunk> chunks = new ArrayList<>();
         for (FileChunk chunk : written.chunks()) {
-            if (chunk.getOffset() % Aes.BLOCK_BYTES != 0) throw new IOException("chunk offset is not aligned to a cipher block: " + chunk.getOffset());
-            ByteString record = key.get().sealed().ofChunk(key.get().bytes(), iv, chunk.getOffset()).toJson();
+            if (chunk.getOffset() % Aes.BLOCK_BYTES != 0)
+                throw new IOException("chunk offset is not aligned to a cipher block: " + chunk.getOffset());
+            ByteString record = key.get()
+                    .sealed()
+                    .ofChunk(key.get().bytes(), iv, chunk.getOffset())
+                    .toJson();
             chunks.add(chunk.toBuilder().setSseType(type).setSseMetadata(record).build());
         }
         Map<String, ByteString> all = new HashMap<>(attributes);
@@ -90,7 +114,9 @@ public final class ContentEncryption {
         Map<String, ByteString> all = new HashMap<>(attributes);
         if (type == SSEType.SSE_S3 || type == SSEType.SSE_KMS) {
             all.put(EncryptionAttributes.UPLOAD_KIND, ByteString.copyFromUtf8(KeyRecord.ALGORITHM));
-            all.put(EncryptionAttributes.UPLOAD_KEY, EncryptionAttributes.base64(key.orElseThrow().sealed().toJson()));
+            all.put(
+                    EncryptionAttributes.UPLOAD_KEY,
+                    EncryptionAttributes.base64(key.orElseThrow().sealed().toJson()));
             // Only other gateways use this IV; Kelp generates a separate one for each part.
             byte[] iv = new byte[Aes.BLOCK_BYTES];
             random.nextBytes(iv);

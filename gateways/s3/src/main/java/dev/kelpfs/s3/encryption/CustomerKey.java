@@ -18,15 +18,20 @@ record CustomerKey(byte[] bytes, String md5) {
     /** Headers for the request's target object. */
     static final HeaderSet OBJECT_HEADERS = HeaderSet.startingWith("x-amz-server-side-encryption-customer-");
     /** Headers for the source of a copy. */
-    static final HeaderSet COPY_SOURCE_HEADERS = HeaderSet.startingWith("x-amz-copy-source-server-side-encryption-customer-");
+    static final HeaderSet COPY_SOURCE_HEADERS =
+            HeaderSet.startingWith("x-amz-copy-source-server-side-encryption-customer-");
+
     static final String ALGORITHM = "AES256";
-    private static final String ERROR_PREFIX = "Requests specifying Server Side Encryption with Customer provided keys must provide ";
+    private static final String ERROR_PREFIX =
+            "Requests specifying Server Side Encryption with Customer provided keys must provide ";
 
     /** The names of the three SSE-C headers. */
     record HeaderSet(AsciiString algorithm, AsciiString key, AsciiString md5) {
         private static HeaderSet startingWith(String prefix) {
             return new HeaderSet(
-                    AsciiString.cached(prefix + "algorithm"), AsciiString.cached(prefix + "key"), AsciiString.cached(prefix + "key-md5"));
+                    AsciiString.cached(prefix + "algorithm"),
+                    AsciiString.cached(prefix + "key"),
+                    AsciiString.cached(prefix + "key-md5"));
         }
     }
 
@@ -43,13 +48,15 @@ record CustomerKey(byte[] bytes, String md5) {
         if (algorithm.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(ERROR_PREFIX + "a valid encryption algorithm.");
         if (!algorithm.equals(ALGORITHM)) throw S3Error.INVALID_ENCRYPTION_ALGORITHM.failure();
         if (key.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(ERROR_PREFIX + "an appropriate secret key.");
-        if (md5.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure(ERROR_PREFIX + "the client calculated MD5 of the secret key.");
+        if (md5.isEmpty())
+            throw S3Error.INVALID_ARGUMENT.failure(ERROR_PREFIX + "the client calculated MD5 of the secret key.");
         byte[] bytes = decoded(key);
         if (bytes.length != Aes.KEY_BYTES) {
             throw S3Error.INVALID_ARGUMENT.failure("The secret key was invalid for the specified algorithm.");
         }
         if (MessageDigest.isEqual(Md5.of(bytes), decoded(md5))) return Optional.of(new CustomerKey(bytes, md5));
-        throw S3Error.INVALID_ARGUMENT.failure("The calculated MD5 hash of the key did not match the hash that was provided.");
+        throw S3Error.INVALID_ARGUMENT.failure(
+                "The calculated MD5 hash of the key did not match the hash that was provided.");
     }
 
     private static byte[] decoded(String text) {

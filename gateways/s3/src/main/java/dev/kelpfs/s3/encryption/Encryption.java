@@ -31,6 +31,7 @@ public final class Encryption {
     static final String KMS = "aws:kms";
     /** The KMS key name used when the client does not specify one. */
     private static final String DEFAULT_KEY = "alias/aws/s3";
+
     private static final Pattern KEY_NAME = Pattern.compile("[A-Za-z0-9:/_.-]{1,2048}");
 
     private final FileTree files;
@@ -45,7 +46,11 @@ public final class Encryption {
      * @param random must be cryptographically secure, since it generates keys
      */
     public Encryption(
-            FileTree files, KeySource source, Optional<KeyManagement> service, InstantSource clock, RandomGenerator random) {
+            FileTree files,
+            KeySource source,
+            Optional<KeyManagement> service,
+            InstantSource clock,
+            RandomGenerator random) {
         this.files = files;
         this.keys = new ServerKeys(files, source, clock, random);
         this.serviceKeys = new KmsObjectKeys(service, random);
@@ -70,8 +75,8 @@ public final class Encryption {
         String name = headers.get(KMS_KEY_ID, "");
         EncryptionContext context = EncryptionContext.of(headers);
         if (!method.equals(KMS) && !(name.isEmpty() && context.header().isEmpty())) {
-            throw S3Error.INVALID_ARGUMENT.failure("Server Side Encryption with AWS KMS managed key requires HTTP header "
-                    + METHOD + " : aws:kms");
+            throw S3Error.INVALID_ARGUMENT.failure(
+                    "Server Side Encryption with AWS KMS managed key requires HTTP header " + METHOD + " : aws:kms");
         }
         if (customer.isPresent()) return ofCustomer(customer.get());
         EncryptionConfiguration bucketDefault = bucketDefault(bucket);
@@ -80,7 +85,8 @@ public final class Encryption {
         String chosen = method.isEmpty() ? bucketDefault.getSseAlgorithm() : method;
         if (chosen.isEmpty()) return ContentEncryption.NONE;
         if (!chosen.equals(KMS)) return ofServer(keys.next("", ""), "", false, EncryptionContext.NONE);
-        ObjectKey key = kmsKey(method.isEmpty() ? bucketDefault.getKmsKeyId() : name, bucket.getName(), context, hasBucketKey);
+        ObjectKey key =
+                kmsKey(method.isEmpty() ? bucketDefault.getKmsKeyId() : name, bucket.getName(), context, hasBucketKey);
         return ofServer(key, key.sealed().name(), hasBucketKey, context);
     }
 
@@ -89,7 +95,8 @@ public final class Encryption {
      *
      * @param name the name of the key that wraps it; empty for the default
      */
-    private ObjectKey kmsKey(String name, String bucket, EncryptionContext context, boolean hasBucketKey) throws IOException {
+    private ObjectKey kmsKey(String name, String bucket, EncryptionContext context, boolean hasBucketKey)
+            throws IOException {
         requireKeyName(name);
         if (serviceKeys.service().isPresent()) return serviceKeys.next(name, bucket, context, hasBucketKey);
         return keys.next(name.isEmpty() ? DEFAULT_KEY : name, context.header().isEmpty() ? "" : context.of(bucket));
@@ -111,12 +118,14 @@ public final class Encryption {
      * @throws dev.kelpfs.s3.protocol.S3Exception for a valid AWS method that is not supported yet
      */
     public static boolean isSupported(String method) {
-        if (method.equals("aws:kms:dsse")) throw S3Error.NOT_IMPLEMENTED.failure("dual-layer encryption is not supported; use aws:kms");
+        if (method.equals("aws:kms:dsse"))
+            throw S3Error.NOT_IMPLEMENTED.failure("dual-layer encryption is not supported; use aws:kms");
         return method.equals(KeyRecord.ALGORITHM) || method.equals(KMS);
     }
 
     private static void requireKeyName(String name) {
-        if (!name.isEmpty() && !KEY_NAME.matcher(name).matches()) throw S3Error.KMS_NOT_FOUND.failure("Invalid keyId '" + name + "'");
+        if (!name.isEmpty() && !KEY_NAME.matcher(name).matches())
+            throw S3Error.KMS_NOT_FOUND.failure("Invalid keyId '" + name + "'");
     }
 
     private static EncryptionConfiguration bucketDefault(Entry bucket) {
@@ -129,18 +138,24 @@ public final class Encryption {
 
     private ContentEncryption ofServer(ObjectKey key, String name, boolean hasBucketKey, EncryptionContext context) {
         Map<String, ByteString> attributes = new HashMap<>();
-        attributes.put(EncryptionAttributes.ALGORITHM, ByteString.copyFromUtf8(name.isEmpty() ? KeyRecord.ALGORITHM : KMS));
+        attributes.put(
+                EncryptionAttributes.ALGORITHM, ByteString.copyFromUtf8(name.isEmpty() ? KeyRecord.ALGORITHM : KMS));
         if (!name.isEmpty()) attributes.put(EncryptionAttributes.KEY_NAME, ByteString.copyFromUtf8(name));
         if (hasBucketKey) attributes.put(EncryptionAttributes.BUCKET_KEY, ByteString.copyFromUtf8("true"));
-        if (!context.header().isEmpty()) attributes.put(EncryptionAttributes.CONTEXT, ByteString.copyFromUtf8(context.header()));
+        if (!context.header().isEmpty())
+            attributes.put(EncryptionAttributes.CONTEXT, ByteString.copyFromUtf8(context.header()));
         SSEType type = key.sealed().isKms() ? SSEType.SSE_KMS : SSEType.SSE_S3;
         return new ContentEncryption(Optional.of(key), type, attributes, random);
     }
 
     private ContentEncryption ofCustomer(CustomerKey key) {
-        return new ContentEncryption(Optional.of(new ObjectKey(key.bytes(), KeyRecord.ofCustomer(key.md5()))), SSEType.SSE_C, Map.of(
-                EncryptionAttributes.CUSTOMER_ALGORITHM, ByteString.copyFromUtf8(CustomerKey.ALGORITHM),
-                EncryptionAttributes.CUSTOMER_MD5, ByteString.copyFromUtf8(key.md5())), random);
+        return new ContentEncryption(
+                Optional.of(new ObjectKey(key.bytes(), KeyRecord.ofCustomer(key.md5()))),
+                SSEType.SSE_C,
+                Map.of(
+                        EncryptionAttributes.CUSTOMER_ALGORITHM, ByteString.copyFromUtf8(CustomerKey.ALGORITHM),
+                        EncryptionAttributes.CUSTOMER_MD5, ByteString.copyFromUtf8(key.md5())),
+                random);
     }
 
     /**
@@ -152,7 +167,8 @@ public final class Encryption {
         String md5 = EncryptionAttributes.customerMd5(upload.getExtendedMap());
         Optional<CustomerKey> customer = CustomerKey.of(headers, CustomerKey.OBJECT_HEADERS);
         if (md5.isEmpty() && customer.isPresent()) {
-            throw S3Error.INVALID_REQUEST.failure("The multipart upload initiate did not request encryption with this key");
+            throw S3Error.INVALID_REQUEST.failure(
+                    "The multipart upload initiate did not request encryption with this key");
         }
         if (!md5.isEmpty()) {
             if (customer.isEmpty()) {
@@ -160,19 +176,24 @@ public final class Encryption {
                         + "Subsequent part requests must include the appropriate encryption parameters.");
             }
             if (!customer.get().md5().equals(md5)) {
-                throw S3Error.INVALID_REQUEST.failure("The provided encryption parameters did not match the ones used originally.");
+                throw S3Error.INVALID_REQUEST.failure(
+                        "The provided encryption parameters did not match the ones used originally.");
             }
             return ofCustomer(customer.get());
         }
         if (upload.containsExtended(EncryptionAttributes.SEAWEED_KMS_UPLOAD)) {
-            throw S3Error.INVALID_REQUEST.failure("This upload was initiated on a SeaweedFS gateway, which must receive all of its parts");
+            throw S3Error.INVALID_REQUEST.failure(
+                    "This upload was initiated on a SeaweedFS gateway, which must receive all of its parts");
         }
         ByteString key = upload.getExtendedOrDefault(EncryptionAttributes.UPLOAD_KEY, ByteString.EMPTY);
         if (key.isEmpty()) return ContentEncryption.NONE;
         KeyRecord sealed = KeyRecord.parse(EncryptionAttributes.uploadKey(key));
-        return ofServer(new ObjectKey(unwrap(sealed), sealed),
-                upload.getExtendedOrDefault(EncryptionAttributes.KEY_NAME, ByteString.EMPTY).toStringUtf8(),
-                upload.containsExtended(EncryptionAttributes.BUCKET_KEY), EncryptionContext.NONE);
+        return ofServer(
+                new ObjectKey(unwrap(sealed), sealed),
+                upload.getExtendedOrDefault(EncryptionAttributes.KEY_NAME, ByteString.EMPTY)
+                        .toStringUtf8(),
+                upload.containsExtended(EncryptionAttributes.BUCKET_KEY),
+                EncryptionContext.NONE);
     }
 
     private byte[] unwrap(KeyRecord stored) throws IOException {
@@ -207,7 +228,8 @@ public final class Encryption {
     /** Returns whether an object's content is stored unencrypted. */
     public static boolean isPlain(Entry object) {
         Map<String, ByteString> attributes = object.getExtendedMap();
-        return !attributes.containsKey(EncryptionAttributes.SERVER_KEY) && !attributes.containsKey(EncryptionAttributes.KMS_KEY)
+        return !attributes.containsKey(EncryptionAttributes.SERVER_KEY)
+                && !attributes.containsKey(EncryptionAttributes.KMS_KEY)
                 && EncryptionAttributes.customerMd5(attributes).isEmpty();
     }
 
@@ -237,11 +259,13 @@ public final class Encryption {
         if (isPlain(object)) return (from, count) -> StoredContent.open(files, object, from, count);
         if (EntryContent.size(object) == 0) return (from, count) -> InputStream.nullInputStream();
         Map<String, ByteString> attributes = object.getExtendedMap();
-        ByteString stored = attributes.getOrDefault(EncryptionAttributes.KMS_KEY,
+        ByteString stored = attributes.getOrDefault(
+                EncryptionAttributes.KMS_KEY,
                 attributes.getOrDefault(EncryptionAttributes.SERVER_KEY, ByteString.EMPTY));
         // Unwrap the key before the response starts, so that a missing key yields a proper error response.
         byte[] key = customer.isPresent() ? customer.get().bytes() : unwrap(KeyRecord.parse(stored));
-        SegmentKeys segmentKeys = segment -> segment.key().isPresent() ? serviceKeys.open(segment.key().get()) : key;
+        SegmentKeys segmentKeys = segment ->
+                segment.key().isPresent() ? serviceKeys.open(segment.key().get()) : key;
         return (from, count) -> {
             List<Segment> segments = count == 0 ? List.of() : Segment.of(object, EncryptionAttributes.iv(object));
             return new DecryptingStream(StoredContent.open(files, object, from, count), segmentKeys, segments, from);

@@ -15,6 +15,7 @@ public final class EncryptionAttributes {
     static final String KEY_NAME = "X-Amz-Server-Side-Encryption-Aws-Kms-Key-Id";
     /** Whether a bucket's objects may share a KMS data key. Without a KMS, the flag is only echoed back. */
     static final String BUCKET_KEY = "X-Amz-Server-Side-Encryption-Bucket-Key-Enabled";
+
     static final String CUSTOMER_ALGORITHM = "X-Amz-Server-Side-Encryption-Customer-Algorithm";
     static final String CUSTOMER_MD5 = "X-Amz-Server-Side-Encryption-Customer-Key-MD5";
     static final String CUSTOMER_IV = "x-seaweedfs-sse-c-iv";
@@ -22,6 +23,7 @@ public final class EncryptionAttributes {
     static final String KMS_KEY = "x-seaweedfs-sse-kms-key";
     /** The encryption context, as sent by the client. */
     static final String CONTEXT = "x-seaweedfs-sse-kms-encryption-context";
+
     static final String UPLOAD_KIND = "x-seaweedfs-sse-s3-encryption";
     static final String UPLOAD_KEY = "x-seaweedfs-sse-s3-key-data";
     static final String UPLOAD_IV = "x-seaweedfs-sse-s3-base-iv";
@@ -38,8 +40,11 @@ public final class EncryptionAttributes {
             response.header("x-amz-server-side-encryption-customer-key-MD5", md5);
         } else if (attributes.containsKey(KEY_NAME)) {
             response.header("x-amz-server-side-encryption", Encryption.KMS);
-            response.header("x-amz-server-side-encryption-aws-kms-key-id", attributes.get(KEY_NAME).toStringUtf8());
-            if (attributes.containsKey(BUCKET_KEY)) response.header("x-amz-server-side-encryption-bucket-key-enabled", "true");
+            response.header(
+                    "x-amz-server-side-encryption-aws-kms-key-id",
+                    attributes.get(KEY_NAME).toStringUtf8());
+            if (attributes.containsKey(BUCKET_KEY))
+                response.header("x-amz-server-side-encryption-bucket-key-enabled", "true");
         } else if (attributes.containsKey(SERVER_KEY) || attributes.containsKey(UPLOAD_KEY)) {
             response.header("x-amz-server-side-encryption", KeyRecord.ALGORITHM);
         }
@@ -48,7 +53,8 @@ public final class EncryptionAttributes {
     /** Like {@link #describe}, but for the response to the request that encrypts the object. */
     public static void describeNew(Response response, Map<String, ByteString> attributes) {
         describe(response, attributes);
-        if (attributes.containsKey(CONTEXT)) response.header(EncryptionContext.NAME, attributes.get(CONTEXT).toStringUtf8());
+        if (attributes.containsKey(CONTEXT))
+            response.header(EncryptionContext.NAME, attributes.get(CONTEXT).toStringUtf8());
     }
 
     /**
@@ -57,7 +63,8 @@ public final class EncryptionAttributes {
      */
     static String customerMd5(Map<String, ByteString> attributes) {
         for (Map.Entry<String, ByteString> attribute : attributes.entrySet()) {
-            if (attribute.getKey().equalsIgnoreCase(CUSTOMER_MD5)) return attribute.getValue().toStringUtf8();
+            if (attribute.getKey().equalsIgnoreCase(CUSTOMER_MD5))
+                return attribute.getValue().toStringUtf8();
         }
         return "";
     }
@@ -74,7 +81,9 @@ public final class EncryptionAttributes {
         attributes.remove(UPLOAD_IV);
         if (key == null && customerMd5(attributes).isEmpty()) {
             // Parts that a SeaweedFS gateway encrypted with a KMS: each chunk identifies its own key.
-            parts.stream().filter(part -> part.containsExtended(KMS_KEY)).findFirst()
+            parts.stream()
+                    .filter(part -> part.containsExtended(KMS_KEY))
+                    .findFirst()
                     .ifPresent(part -> attributes.put(KMS_KEY, part.getExtendedOrThrow(KMS_KEY)));
             return;
         }
@@ -106,7 +115,9 @@ public final class EncryptionAttributes {
         if (!customerIv.isEmpty()) return Base64.getDecoder().decode(customerIv.toByteArray());
         ByteString key = entry.getExtendedOrDefault(SERVER_KEY, entry.getExtendedOrDefault(KMS_KEY, ByteString.EMPTY));
         if (!key.isEmpty()) return KeyRecord.parse(key).bytes("iv");
-        return entry.getChunksCount() == 0 || entry.getChunks(0).getSseMetadata().isEmpty()
-                ? new byte[0] : KeyRecord.parse(entry.getChunks(0).getSseMetadata()).bytes("iv");
+        return entry.getChunksCount() == 0
+                        || entry.getChunks(0).getSseMetadata().isEmpty()
+                ? new byte[0]
+                : KeyRecord.parse(entry.getChunks(0).getSseMetadata()).bytes("iv");
     }
 }

@@ -39,7 +39,8 @@ record EncryptionContext(String header) {
     private TreeMap<String, String> pairs() {
         Struct.Builder document = Struct.newBuilder();
         try {
-            if (!header.isEmpty()) JsonFormat.parser().merge(new String(Base64.getDecoder().decode(header), UTF_8), document);
+            if (!header.isEmpty())
+                JsonFormat.parser().merge(new String(Base64.getDecoder().decode(header), UTF_8), document);
         } catch (IllegalArgumentException | InvalidProtocolBufferException malformed) {
             throw invalid();
         }
@@ -52,7 +53,9 @@ record EncryptionContext(String header) {
     }
 
     private static RuntimeException invalid() {
-        return S3Error.INVALID_ARGUMENT.failure("The header '" + NAME + "' must be a Base64-encoded JSON object with string values, and must not contain the reserved key " + BUCKET);
+        return S3Error.INVALID_ARGUMENT.failure("The header '" + NAME
+                + "' must be a Base64-encoded JSON object with string values, and must not contain the reserved key "
+                + BUCKET);
     }
 
     /** Returns the associated data for an object's key, which is deterministic for a given bucket and context. */

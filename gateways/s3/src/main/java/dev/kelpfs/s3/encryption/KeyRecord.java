@@ -27,6 +27,7 @@ record KeyRecord(Map<String, String> fields, long offset) {
     private static final String OFFSET = "partOffset";
     /** The field that holds a KMS data key, in SeaweedFS's format. */
     private static final String WRAPPED = "encryptedDataKey";
+
     private static final String ASSOCIATED = "associatedData";
 
     KeyRecord {
@@ -47,8 +48,21 @@ record KeyRecord(Map<String, String> fields, long offset) {
 
     /** Like {@link #ofServer}, but for a key wrapped by a KMS data key. */
     static KeyRecord ofKms(String keyId, WrappedKey wrapped, byte[] sealed, byte[] nonce, String associated) {
-        return new KeyRecord(Map.of("algorithm", Encryption.KMS, "keyId", keyId, WRAPPED, text(wrapped), "encryptedDEK", text(sealed),
-                "nonce", text(nonce), ASSOCIATED, associated), 0);
+        return new KeyRecord(
+                Map.of(
+                        "algorithm",
+                        Encryption.KMS,
+                        "keyId",
+                        keyId,
+                        WRAPPED,
+                        text(wrapped),
+                        "encryptedDEK",
+                        text(sealed),
+                        "nonce",
+                        text(nonce),
+                        ASSOCIATED,
+                        associated),
+                0);
     }
 
     static KeyRecord ofCustomer(String md5) {
@@ -62,9 +76,12 @@ record KeyRecord(Map<String, String> fields, long offset) {
      */
     static KeyRecord parse(ByteString json) {
         Struct all = struct(json);
-        Map<String, String> fields = all.getFieldsMap().entrySet().stream().filter(field -> field.getValue().hasStringValue())
-                .collect(Collectors.toMap(Map.Entry::getKey, field -> field.getValue().getStringValue()));
-        return new KeyRecord(fields, (long) all.getFieldsOrDefault(OFFSET, Value.getDefaultInstance()).getNumberValue());
+        Map<String, String> fields = all.getFieldsMap().entrySet().stream()
+                .filter(field -> field.getValue().hasStringValue())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, field -> field.getValue().getStringValue()));
+        return new KeyRecord(fields, (long)
+                all.getFieldsOrDefault(OFFSET, Value.getDefaultInstance()).getNumberValue());
     }
 
     private static Struct struct(ByteString json) {
@@ -81,7 +98,8 @@ record KeyRecord(Map<String, String> fields, long offset) {
     KeyRecord with(byte[] key, byte[] iv) {
         Map<String, String> all = new TreeMap<>(fields);
         all.put("iv", text(iv));
-        if (!isCustomerKey()) all.put("keyCommitment", text(Aes.commitment(key, iv, fields.getOrDefault("algorithm", ALGORITHM))));
+        if (!isCustomerKey())
+            all.put("keyCommitment", text(Aes.commitment(key, iv, fields.getOrDefault("algorithm", ALGORITHM))));
         return new KeyRecord(all, 0);
     }
 
@@ -133,14 +151,20 @@ record KeyRecord(Map<String, String> fields, long offset) {
     }
 
     private static String text(Struct envelope, String field) {
-        String text = envelope.getFieldsOrDefault(field, Value.getDefaultInstance()).getStringValue();
+        String text =
+                envelope.getFieldsOrDefault(field, Value.getDefaultInstance()).getStringValue();
         if (text.isEmpty()) throw new IllegalArgumentException("the data key has no " + field);
         return text;
     }
 
     private static String text(WrappedKey wrapped) {
-        return text(new JsonObject().put("provider", "openbao").put("key_id", wrapped.name()).put("ciphertext", wrapped.ciphertext())
-                .put("version", 1).toString().getBytes(StandardCharsets.UTF_8));
+        return text(new JsonObject()
+                .put("provider", "openbao")
+                .put("key_id", wrapped.name())
+                .put("ciphertext", wrapped.ciphertext())
+                .put("version", 1)
+                .toString()
+                .getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns a record's JSON with the data key replaced, preserving everything else, including unknown fields. */

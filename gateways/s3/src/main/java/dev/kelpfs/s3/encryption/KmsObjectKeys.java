@@ -26,14 +26,16 @@ record KmsObjectKeys(Optional<KeyManagement> service, RandomGenerator random) {
      */
     ObjectKey next(String id, String bucket, EncryptionContext context, boolean hasBucketKey) {
         String name = required().name(id);
-        DataKey dataKey = hasBucketKey ? required().ofBucket(bucket, name) : required().create(name);
+        DataKey dataKey =
+                hasBucketKey ? required().ofBucket(bucket, name) : required().create(name);
         byte[] key = new byte[Aes.KEY_BYTES];
         random.nextBytes(key);
         byte[] nonce = new byte[Aes.NONCE_BYTES];
         random.nextBytes(nonce);
         String associated = context.of(bucket);
         byte[] sealed = Aes.seal(dataKey.bytes(), nonce, key, associated.getBytes(UTF_8));
-        return new ObjectKey(key, KeyRecord.ofKms(id.isEmpty() ? name : id, dataKey.wrapped(), sealed, nonce, associated));
+        return new ObjectKey(
+                key, KeyRecord.ofKms(id.isEmpty() ? name : id, dataKey.wrapped(), sealed, nonce, associated));
     }
 
     /** Unwraps the key of a stored object. */
@@ -44,7 +46,8 @@ record KmsObjectKeys(Optional<KeyManagement> service, RandomGenerator random) {
         try {
             return Aes.open(opened, stored.bytes("nonce"), stored.bytes("encryptedDEK"), stored.associated());
         } catch (GeneralSecurityException changed) {
-            throw S3Error.ACCESS_DENIED.failure("The object's key does not match its encryption context, which was modified");
+            throw S3Error.ACCESS_DENIED.failure(
+                    "The object's key does not match its encryption context, which was modified");
         }
     }
 

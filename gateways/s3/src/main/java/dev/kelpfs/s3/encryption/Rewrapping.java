@@ -111,7 +111,8 @@ public final class Rewrapping {
         });
         if (hasKeys[0]) objects++;
         if (renewed.isEmpty()) return;
-        for (int attemptsLeft = MAX_ATTEMPTS - 1; !tryReplace(path, renewed, attemptsLeft == 0); attemptsLeft--) Thread.onSpinWait();
+        for (int attemptsLeft = MAX_ATTEMPTS - 1; !tryReplace(path, renewed, attemptsLeft == 0); attemptsLeft--)
+            Thread.onSpinWait();
         changed++;
     }
 
@@ -148,7 +149,8 @@ public final class Rewrapping {
         if (!objectKey.isEmpty()) next.putExtended(EncryptionAttributes.KMS_KEY, change.apply(objectKey));
         ByteString uploadKey = entry.getExtendedOrDefault(EncryptionAttributes.UPLOAD_KEY, ByteString.EMPTY);
         if (!uploadKey.isEmpty()) {
-            next.putExtended(EncryptionAttributes.UPLOAD_KEY,
+            next.putExtended(
+                    EncryptionAttributes.UPLOAD_KEY,
                     EncryptionAttributes.base64(change.apply(EncryptionAttributes.uploadKey(uploadKey))));
         }
         for (int i = 0; i < entry.getChunksCount(); i++) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 record Segment(long start, long end, byte[] iv, long offset, Optional<KeyRecord> key) {
     /** The attribute that holds, for each part, its end offset in the object (8 bytes) and its IV (16 bytes). */
     static final String PARTS = "Kelp-Encrypted-Parts";
+
     private static final int BYTES = Long.BYTES + Aes.BLOCK_BYTES;
 
     Segment(long start, long end, byte[] iv, long offset) {
@@ -37,17 +38,25 @@ record Segment(long start, long end, byte[] iv, long offset, Optional<KeyRecord>
         ByteString parts = object.getExtendedOrDefault(PARTS, ByteString.EMPTY);
         if (!parts.isEmpty()) return parse(parts);
         List<FileChunk> chunks = object.getChunksList();
-        if (!chunks.isEmpty() && chunks.stream().noneMatch(chunk -> chunk.getSseMetadata().isEmpty())) return ofChunks(chunks);
+        if (!chunks.isEmpty()
+                && chunks.stream().noneMatch(chunk -> chunk.getSseMetadata().isEmpty())) return ofChunks(chunks);
         if (iv.length == Aes.BLOCK_BYTES) return List.of(new Segment(0, Long.MAX_VALUE, iv, 0));
         throw S3Error.NOT_IMPLEMENTED.failure(
-                "the object was encrypted in parts by another gateway and has too many chunks for this" + " gateway to read");
+                "the object was encrypted in parts by another gateway and has too many chunks for this"
+                        + " gateway to read");
     }
 
     private static List<Segment> ofChunks(List<FileChunk> chunks) {
         List<Segment> segments = new ArrayList<>();
-        for (FileChunk chunk : chunks.stream().sorted(Comparator.comparingLong(FileChunk::getOffset)).toList()) {
+        for (FileChunk chunk : chunks.stream()
+                .sorted(Comparator.comparingLong(FileChunk::getOffset))
+                .toList()) {
             KeyRecord key = KeyRecord.parse(chunk.getSseMetadata());
-            segments.add(new Segment(chunk.getOffset(), chunk.getOffset() + chunk.getSize(), key.bytes("iv"), key.offset(),
+            segments.add(new Segment(
+                    chunk.getOffset(),
+                    chunk.getOffset() + chunk.getSize(),
+                    key.bytes("iv"),
+                    key.offset(),
                     Optional.of(key).filter(KeyRecord::isWrapped)));
         }
         return segments;

@@ -33,6 +33,7 @@ final class ServerKeys {
     private static final EntryPath FILE = EntryPath.parse("/etc/s3/sse_kek");
     /** Directory with former keys and the keys of clusters replicated with this one. */
     private static final EntryPath EXTRA_KEYS_DIRECTORY = EntryPath.parse("/etc/s3/sse_kek.d");
+
     private static final byte[] WRAPPED = "SWv2".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] OLD_SALT = "seaweedfs-sse-s3-kek-wrapping-v1".getBytes(StandardCharsets.US_ASCII);
     private static final int SALT_BYTES = 32;
@@ -40,6 +41,7 @@ final class ServerKeys {
     private static final String KEY_ID = "sse-s3-key-1";
     /** ID prefix of keys that are derived for a name. */
     static final String NAMED_PREFIX = "kms/";
+
     private static final byte[] NO_ASSOCIATED_DATA = {};
 
     private final FileTree files;
@@ -65,7 +67,8 @@ final class ServerKeys {
         byte[] key = bytes(Aes.KEY_BYTES);
         byte[] nonce = bytes(Aes.NONCE_BYTES);
         String id = name.isEmpty() ? KEY_ID : NAMED_PREFIX + name;
-        byte[] sealed = Aes.seal(named(keys(true).getFirst(), id), nonce, key, associated.getBytes(StandardCharsets.UTF_8));
+        byte[] sealed =
+                Aes.seal(named(keys(true).getFirst(), id), nonce, key, associated.getBytes(StandardCharsets.UTF_8));
         return new ObjectKey(key, KeyRecord.ofServer(id, sealed, nonce, associated));
     }
 
@@ -91,14 +94,18 @@ final class ServerKeys {
         // Another cluster's key may have been replicated since.
         if (opened.isEmpty()) opened = open(stored, allStoredKeys());
         if (opened.isPresent()) return opened.get();
-        throw new IOException("the object was encrypted with a key that matches neither s3.sse in security.toml nor " + FILE);
+        throw new IOException(
+                "the object was encrypted with a key that matches neither s3.sse in security.toml nor " + FILE);
     }
 
     private static Optional<byte[]> open(KeyRecord stored, List<byte[]> keys) {
         for (byte[] key : keys) {
             try {
-                return Optional.of(Aes.open(named(key, stored.fields().getOrDefault("keyId", "")), stored.bytes("nonce"),
-                        stored.bytes("encryptedDEK"), stored.associated()));
+                return Optional.of(Aes.open(
+                        named(key, stored.fields().getOrDefault("keyId", "")),
+                        stored.bytes("nonce"),
+                        stored.bytes("encryptedDEK"),
+                        stored.associated()));
             } catch (GeneralSecurityException | IllegalArgumentException wrongKey) {
                 // Try the next key.
             }
@@ -149,7 +156,8 @@ final class ServerKeys {
             text = new String(content.readAllBytes(), StandardCharsets.US_ASCII).strip();
         }
         if (text.matches("[0-9a-fA-F]{64}")) return hex(text, FILE.toString());
-        if (source.passphrase().isEmpty()) throw new IOException(FILE + " is passphrase-protected; set s3.sse.kek.passphrase in security.toml");
+        if (source.passphrase().isEmpty())
+            throw new IOException(FILE + " is passphrase-protected; set s3.sse.kek.passphrase in security.toml");
         try {
             return unwrapped(Base64.getDecoder().decode(text));
         } catch (GeneralSecurityException | IllegalArgumentException invalid) {
@@ -158,13 +166,18 @@ final class ServerKeys {
     }
 
     private byte[] unwrapped(byte[] wrapped) throws GeneralSecurityException {
-        boolean hasSalt = wrapped.length > WRAPPED.length + SALT_BYTES && Arrays.equals(WRAPPED, Arrays.copyOf(wrapped, WRAPPED.length));
+        boolean hasSalt = wrapped.length > WRAPPED.length + SALT_BYTES
+                && Arrays.equals(WRAPPED, Arrays.copyOf(wrapped, WRAPPED.length));
         int nonce = hasSalt ? WRAPPED.length + SALT_BYTES : 0;
         int sealed = nonce + Aes.NONCE_BYTES;
-        if (wrapped.length <= sealed) throw new IllegalArgumentException("wrapped key is too short: " + wrapped.length + " bytes");
+        if (wrapped.length <= sealed)
+            throw new IllegalArgumentException("wrapped key is too short: " + wrapped.length + " bytes");
         byte[] salt = hasSalt ? Arrays.copyOfRange(wrapped, WRAPPED.length, nonce) : OLD_SALT;
-        return Aes.open(derived(source.passphrase(), salt, "kek-wrapping"),
-                Arrays.copyOfRange(wrapped, nonce, sealed), Arrays.copyOfRange(wrapped, sealed, wrapped.length), NO_ASSOCIATED_DATA);
+        return Aes.open(
+                derived(source.passphrase(), salt, "kek-wrapping"),
+                Arrays.copyOfRange(wrapped, nonce, sealed),
+                Arrays.copyOfRange(wrapped, sealed, wrapped.length),
+                NO_ASSOCIATED_DATA);
     }
 
     private static long size(Entry file) {
@@ -176,8 +189,10 @@ final class ServerKeys {
         String text = source.passphrase().isEmpty() ? HexFormat.of().formatHex(key) : wrapped(key);
         long now = clock.instant().getEpochSecond();
         Entry file = Entry.newBuilder()
-                .setAttributes(FuseAttributes.newBuilder().setMtime(now).setCrtime(now).setFileMode(FILE_MODE))
-                .setContent(ByteString.copyFromUtf8(text)).build();
+                .setAttributes(
+                        FuseAttributes.newBuilder().setMtime(now).setCrtime(now).setFileMode(FILE_MODE))
+                .setContent(ByteString.copyFromUtf8(text))
+                .build();
         boolean isCreated = files.change(List.of(FILE), changes -> {
             // Another gateway may have created one concurrently.
             boolean isMissing = changes.find(FILE).isEmpty();

@@ -51,10 +51,13 @@ public record EventOrigin(EventType type, String request, String address, String
 
     /** Returns the most recent origin recorded in an entry. */
     static Optional<EventOrigin> of(Entry entry) {
-        String[] fields = entry.getExtendedOrDefault(ATTRIBUTE, ByteString.EMPTY).toStringUtf8().split(" ", FIELDS);
+        String[] fields = entry.getExtendedOrDefault(ATTRIBUTE, ByteString.EMPTY)
+                .toStringUtf8()
+                .split(" ", FIELDS);
         if (fields.length < FIELDS) return Optional.empty();
         for (EventType type : EventType.values()) {
-            if (type.text().equals(fields[0])) return Optional.of(new EventOrigin(type, fields[1], fields[2], fields[3]));
+            if (type.text().equals(fields[0]))
+                return Optional.of(new EventOrigin(type, fields[1], fields[2], fields[3]));
         }
         return Optional.empty();
     }
@@ -62,6 +65,7 @@ public record EventOrigin(EventType type, String request, String address, String
     Entry recordIn(Entry entry) {
         // Only the last field may contain spaces.
         return entry.toBuilder()
-                .putExtended(ATTRIBUTE, ByteString.copyFromUtf8(String.join(" ", type.text(), request, address, user))).build();
+                .putExtended(ATTRIBUTE, ByteString.copyFromUtf8(String.join(" ", type.text(), request, address, user)))
+                .build();
     }
 }

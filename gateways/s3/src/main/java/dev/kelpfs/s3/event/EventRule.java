@@ -51,8 +51,16 @@ public record EventRule(String id, Form form, String arn, List<String> events, F
         private void write(XmlWriter xml) {
             if (equals(ALL)) return;
             xml.open("Filter").open("S3Key");
-            if (!prefix.isEmpty()) xml.open("FilterRule").text("Name", "prefix").text("Value", prefix).close();
-            if (!suffix.isEmpty()) xml.open("FilterRule").text("Name", "suffix").text("Value", suffix).close();
+            if (!prefix.isEmpty())
+                xml.open("FilterRule")
+                        .text("Name", "prefix")
+                        .text("Value", prefix)
+                        .close();
+            if (!suffix.isEmpty())
+                xml.open("FilterRule")
+                        .text("Name", "suffix")
+                        .text("Value", suffix)
+                        .close();
             xml.close().close();
         }
     }
@@ -68,10 +76,13 @@ public record EventRule(String id, Form form, String arn, List<String> events, F
 
     /** Returns whether some event would be sent to the same target twice. */
     boolean overlaps(EventRule other) {
-        return TargetArn.parse(arn).map(TargetArn::id).equals(TargetArn.parse(other.arn).map(TargetArn::id))
+        return TargetArn.parse(arn)
+                        .map(TargetArn::id)
+                        .equals(TargetArn.parse(other.arn).map(TargetArn::id))
                 && filter.overlaps(other.filter)
-                && Arrays.stream(EventType.values()).anyMatch(type ->
-                        events.stream().anyMatch(type::matches) && other.events.stream().anyMatch(type::matches));
+                && Arrays.stream(EventType.values())
+                        .anyMatch(type -> events.stream().anyMatch(type::matches)
+                                && other.events.stream().anyMatch(type::matches));
     }
 
     void write(XmlWriter xml) {

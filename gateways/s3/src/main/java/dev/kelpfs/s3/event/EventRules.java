@@ -21,9 +21,16 @@ import java.util.Set;
 public final class EventRules {
     /** The document's root element. */
     public static final String ROOT = "NotificationConfiguration";
+
     private static final String ACCESS_EVENT_PREFIX = "s3:ObjectAccessed:";
-    private static final List<String> UNSUPPORTED_PREFIXES = List.of(ACCESS_EVENT_PREFIX, "s3:BucketCreated:", "s3:BucketRemoved:", "s3:ObjectRestore:",
-            "s3:ObjectTransition:", "s3:Replication:", "s3:Scanner:");
+    private static final List<String> UNSUPPORTED_PREFIXES = List.of(
+            ACCESS_EVENT_PREFIX,
+            "s3:BucketCreated:",
+            "s3:BucketRemoved:",
+            "s3:ObjectRestore:",
+            "s3:ObjectTransition:",
+            "s3:Replication:",
+            "s3:Scanner:");
     private static final int MAX_RULES = 100;
     private static final int MAX_KEY_BYTES = 1024;
 
@@ -43,19 +50,23 @@ public final class EventRules {
     public static List<EventRule> parse(byte[] document) {
         XmlElement root = XmlElement.parse(document, ROOT);
         if (root.child("EventBridgeConfiguration").isPresent()) {
-            throw S3Error.NOT_IMPLEMENTED.failure("EventBridge is not supported; specify another target; nothing was changed");
+            throw S3Error.NOT_IMPLEMENTED.failure(
+                    "EventBridge is not supported; specify another target; nothing was changed");
         }
         List<EventRule> rules = new ArrayList<>();
         for (Form form : Form.values()) {
             for (XmlElement element : root.children(form.element)) rules.add(rule(form, element));
         }
-        if (rules.size() > MAX_RULES) throw invalid("a bucket can have at most " + MAX_RULES + " rules, got " + rules.size());
+        if (rules.size() > MAX_RULES)
+            throw invalid("a bucket can have at most " + MAX_RULES + " rules, got " + rules.size());
         Set<String> ids = new HashSet<>();
         for (int i = 0; i < rules.size(); i++) {
             EventRule rule = rules.get(i);
             if (!ids.add(rule.id())) throw invalid("Same ID used for multiple configurations: " + rule.id());
             for (EventRule other : rules.subList(0, i)) {
-                if (rule.overlaps(other)) throw invalid("Configurations overlap: " + other.id() + " and " + rule.id() + " send the same events for the same keys to the same target");
+                if (rule.overlaps(other))
+                    throw invalid("Configurations overlap: " + other.id() + " and " + rule.id()
+                            + " send the same events for the same keys to the same target");
             }
         }
         return rules;
@@ -69,7 +80,8 @@ public final class EventRules {
      */
     public static EventRule ofListener(List<String> events, Filter filter) {
         for (String event : events) {
-            if (!EventType.isKnown(event) && UNSUPPORTED_PREFIXES.stream().noneMatch(event::startsWith)) throw unknown(event);
+            if (!EventType.isKnown(event) && UNSUPPORTED_PREFIXES.stream().noneMatch(event::startsWith))
+                throw unknown(event);
         }
         if (events.stream().noneMatch(EventType::isKnown)) throw unknown(events.getFirst());
         return new EventRule("", Form.QUEUE, "", events, filter);
@@ -77,9 +89,11 @@ public final class EventRules {
 
     private static EventRule rule(Form form, XmlElement element) {
         String arn = element.text(form.target);
-        List<String> events = element.children("Event").stream().map(XmlElement::text).toList();
+        List<String> events =
+                element.children("Event").stream().map(XmlElement::text).toList();
         if (arn.isEmpty() || events.isEmpty()) {
-            throw S3Error.MALFORMED_XML.failure(form.element + " requires a " + form.target + " and at least one Event");
+            throw S3Error.MALFORMED_XML.failure(
+                    form.element + " requires a " + form.target + " and at least one Event");
         }
         for (String event : events) {
             if (!EventType.isKnown(event)) throw unknown(event);
@@ -93,14 +107,18 @@ public final class EventRules {
 
     private static S3Exception unknown(String event) {
         return invalid("The event '" + event + "' is not supported for notifications"
-                + (event.startsWith(ACCESS_EVENT_PREFIX) ? ": reads emit no events; use the audit log or the access log" : ""));
+                + (event.startsWith(ACCESS_EVENT_PREFIX)
+                        ? ": reads emit no events; use the audit log or the access log"
+                        : ""));
     }
 
     private static Filter filter(XmlElement element) {
         String prefix = "";
         String suffix = "";
-        List<XmlElement> rules = element.child("Filter").flatMap(filter -> filter.child("S3Key"))
-                .map(key -> key.children("FilterRule")).orElse(List.of());
+        List<XmlElement> rules = element.child("Filter")
+                .flatMap(filter -> filter.child("S3Key"))
+                .map(key -> key.children("FilterRule"))
+                .orElse(List.of());
         Set<String> seen = new HashSet<>();
         for (XmlElement rule : rules) {
             String name = rule.text("Name").toLowerCase(Locale.ROOT);

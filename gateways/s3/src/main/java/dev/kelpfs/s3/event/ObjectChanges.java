@@ -6,9 +6,9 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.s3.acl.AccessControlList;
+import dev.kelpfs.s3.object.ObjectTags;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.object.StoredObject;
-import dev.kelpfs.s3.object.ObjectTags;
 import dev.kelpfs.s3.version.VersionFolder;
 import dev.kelpfs.s3.version.VersionId;
 import dev.kelpfs.wire.filer.Entry;
@@ -51,7 +51,8 @@ public final class ObjectChanges {
         Side after = event.hasNewEntry() ? side(target, event.getNewEntry()) : Side.NONE;
         if (!before.bucket.equals(after.bucket) && !before.objects.isEmpty() && !after.objects.isEmpty()) {
             // Moved from one bucket to another.
-            List<ObjectEvent> both = new ArrayList<>(compare(before, new Side(before.bucket, Map.of(), after.origin), change.getTsNs()));
+            List<ObjectEvent> both =
+                    new ArrayList<>(compare(before, new Side(before.bucket, Map.of(), after.origin), change.getTsNs()));
             both.addAll(compare(new Side(after.bucket, Map.of(), before.origin), after, change.getTsNs()));
             return both;
         }
@@ -76,7 +77,8 @@ public final class ObjectChanges {
         } else if (!ObjectTree.isReserved(key)) {
             ObjectTree.at(entry, false).ifPresent(found -> objects.put(key, new StoredObject(key, found)));
             if (EntryMode.isDirectory(entry)) {
-                ObjectTree.at(entry, true).ifPresent(found -> objects.put(key + "/", new StoredObject(key + "/", found)));
+                ObjectTree.at(entry, true)
+                        .ifPresent(found -> objects.put(key + "/", new StoredObject(key + "/", found)));
             }
         }
         return new Side(path.substring(buckets.length(), slash), objects, EventOrigin.of(entry));
@@ -93,7 +95,8 @@ public final class ObjectChanges {
             StoredObject now = after.objects.get(key);
             StoredObject latest = requireNonNull(now == null ? old : now);
             Optional<EventOrigin> cause = now == null && origin.isEmpty()
-                    ? before.origin.filter(found -> lastStamped.equals(id(bucket, key, Optional.of(found)))) : origin;
+                    ? before.origin.filter(found -> lastStamped.equals(id(bucket, key, Optional.of(found))))
+                    : origin;
             String id = id(bucket, key, cause);
             Optional<EventType> type;
             if (now == null) {
@@ -132,7 +135,8 @@ public final class ObjectChanges {
 
     private static EventType creation(StoredObject object, Optional<EventOrigin> origin) {
         Optional<EventType> type = origin.map(EventOrigin::type);
-        if (object.isDeleteMarker()) return type.equals(Optional.of(EventType.EXPIRY)) ? EventType.EXPIRY_MARKER : EventType.DELETE_MARKER;
+        if (object.isDeleteMarker())
+            return type.equals(Optional.of(EventType.EXPIRY)) ? EventType.EXPIRY_MARKER : EventType.DELETE_MARKER;
         return type.filter(EventType::isCreation).orElse(EventType.PUT);
     }
 
@@ -151,7 +155,8 @@ public final class ObjectChanges {
         Optional<EventType> requested = origin.map(EventOrigin::type).filter(EventType::isMetadataOnly);
         if (requested.isPresent()) return requested;
         Map<String, String> tags = ObjectTags.of(now.getExtendedMap());
-        if (!tags.equals(ObjectTags.of(old.getExtendedMap()))) return Optional.of(tags.isEmpty() ? EventType.NO_TAGS : EventType.NEW_TAGS);
+        if (!tags.equals(ObjectTags.of(old.getExtendedMap())))
+            return Optional.of(tags.isEmpty() ? EventType.NO_TAGS : EventType.NEW_TAGS);
         ByteString list = now.getExtendedOrDefault(AccessControlList.ATTRIBUTE, ByteString.EMPTY);
         boolean isSame = list.equals(old.getExtendedOrDefault(AccessControlList.ATTRIBUTE, ByteString.EMPTY));
         return isSame ? Optional.empty() : Optional.of(EventType.ACL);

@@ -27,13 +27,17 @@ final class BoundedStream extends FilterInputStream {
     public int read(byte[] target, int offset, int length) throws IOException {
         int count = super.read(target, offset, length);
         if (count < 0 && bytes < minBytes) {
-            throw S3Error.ENTITY_TOO_SMALL.failure("the POST policy requires at least " + minBytes + " bytes")
-                    .with("ProposedSize", bytes).with("MinSizeAllowed", minBytes);
+            throw S3Error.ENTITY_TOO_SMALL
+                    .failure("the POST policy requires at least " + minBytes + " bytes")
+                    .with("ProposedSize", bytes)
+                    .with("MinSizeAllowed", minBytes);
         }
         bytes += Math.max(0, count);
         if (bytes > maxBytes) {
-            throw S3Error.ENTITY_TOO_LARGE.failure("the POST policy allows at most " + maxBytes + " bytes")
-                    .with("ProposedSize", bytes).with("MaxSizeAllowed", maxBytes);
+            throw S3Error.ENTITY_TOO_LARGE
+                    .failure("the POST policy allows at most " + maxBytes + " bytes")
+                    .with("ProposedSize", bytes)
+                    .with("MaxSizeAllowed", maxBytes);
         }
         return count;
     }

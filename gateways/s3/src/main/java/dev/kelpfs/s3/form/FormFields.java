@@ -32,20 +32,24 @@ record FormFields(Map<String, String> values, String fileName, InputStream conte
         MultipartReader parts;
         try {
             parts = new MultipartReader(
-                    request.body(), Boundary.ofContentType(request.header("content-type").orElse("")), MultipartLimits.defaults());
+                    request.body(),
+                    Boundary.ofContentType(request.header("content-type").orElse("")),
+                    MultipartLimits.defaults());
         } catch (MultipartException noBoundary) {
-            throw S3Error.MALFORMED_POST_REQUEST.failure("The body of your POST request is not well-formed multipart/form-data. "
-                    + noBoundary.getMessage());
+            throw S3Error.MALFORMED_POST_REQUEST.failure(
+                    "The body of your POST request is not well-formed multipart/form-data. " + noBoundary.getMessage());
         }
         Map<String, String> values = new LinkedHashMap<>();
         int bytes = 0;
         for (Optional<PartHeaders> part = parts.nextPart(); part.isPresent(); part = parts.nextPart()) {
             String name = part.get().name().orElse("").toLowerCase(Locale.ROOT);
             InputStream content = new BodyInputStream(parts);
-            if (name.equals(FILE)) return new FormFields(values, part.get().fileName().orElse(""), content);
+            if (name.equals(FILE))
+                return new FormFields(values, part.get().fileName().orElse(""), content);
             byte[] value = content.readNBytes(MAX_FIELD_BYTES - bytes + 1);
             bytes += value.length;
-            if (bytes > MAX_FIELD_BYTES) throw S3Error.INVALID_REQUEST.failure("the form fields before the file exceed 1 MiB");
+            if (bytes > MAX_FIELD_BYTES)
+                throw S3Error.INVALID_REQUEST.failure("the form fields before the file exceed 1 MiB");
             values.putIfAbsent(name, new String(value, StandardCharsets.ISO_8859_1));
         }
         throw S3Error.INVALID_ARGUMENT.failure("POST requires exactly one file upload per request.");

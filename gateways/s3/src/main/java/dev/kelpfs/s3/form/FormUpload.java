@@ -40,15 +40,28 @@ import java.util.stream.Collectors;
 /** Handles PostObject, an upload from an HTML form. Thread-safe. */
 public final class FormUpload {
     private static final Set<String> HEADERS = Set.of(
-            "cache-control", "content-disposition", "content-encoding", "content-language", "content-md5", "expires", "x-amz-acl",
-            "x-amz-storage-class", "x-amz-tagging", "x-amz-website-redirect-location");
+            "cache-control",
+            "content-disposition",
+            "content-encoding",
+            "content-language",
+            "content-md5",
+            "expires",
+            "x-amz-acl",
+            "x-amz-storage-class",
+            "x-amz-tagging",
+            "x-amz-website-redirect-location");
     private static final List<String> HEADER_GROUPS = List.of(
             "x-amz-grant-", "x-amz-meta-", "x-amz-object-lock-", "x-amz-server-side-encryption", PostPolicy.CHECKSUMS);
     /**
      * Accepted fields that are not object headers: the signature fields, and requester pays, which has no effect here.
      */
     private static final Set<String> NON_HEADER_FIELDS = Set.of(
-            "x-amz-algorithm", "x-amz-credential", "x-amz-date", "x-amz-request-payer", "x-amz-security-token", "x-amz-signature");
+            "x-amz-algorithm",
+            "x-amz-credential",
+            "x-amz-date",
+            "x-amz-request-payer",
+            "x-amz-security-token",
+            "x-amz-signature");
 
     private final ObjectWriter writer;
     private final UploadAttributes attributes;
@@ -59,8 +72,13 @@ public final class FormUpload {
     private final Encryption encryption;
 
     public FormUpload(
-            ObjectWriter writer, UploadAttributes attributes, FormSignatures signatures, Authorizer access, InstantSource clock,
-            ObjectTree objects, Encryption encryption) {
+            ObjectWriter writer,
+            UploadAttributes attributes,
+            FormSignatures signatures,
+            Authorizer access,
+            InstantSource clock,
+            ObjectTree objects,
+            Encryption encryption) {
         this.objects = objects;
         this.encryption = encryption;
         this.writer = writer;
@@ -83,19 +101,29 @@ public final class FormUpload {
         }
         String key = ObjectAddress.key(sentKey);
         HttpHeaders headers = headers(form);
-        Permissions permissions = access.of(call.request(), policyHeaders(call.request(), form, headers), call.parameters(), call.body(),
-                signer.orElse(call.caller()), signer.isEmpty() && call.isAnonymous());
+        Permissions permissions = access.of(
+                call.request(),
+                policyHeaders(call.request(), form, headers),
+                call.parameters(),
+                call.body(),
+                signer.orElse(call.caller()),
+                signer.isEmpty() && call.isAnonymous());
         permissions.require(S3Operation.POST_OBJECT, headers, call.bucket(), key);
         ObjectTree.requireWritable(key);
         Map<String, ByteString> all = attributes.of(headers, signer.orElse(call.caller()), call.bucket());
         String type = form.raw("content-type");
         ChecksumStream checksummed = ChecksumStream.expecting(content, headers);
         StoredObject stored = writer.write(
-                call.address().with(key), checksummed, -1, type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type,
-                encryption.forObject(headers, objects.requireBucket(call.bucket())), () -> {
+                call.address().with(key),
+                checksummed,
+                -1,
+                type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type,
+                encryption.forObject(headers, objects.requireBucket(call.bucket())),
+                () -> {
                     checksummed.checksum().ifPresent(sum -> ObjectAttributes.putChecksum(all, sum));
                     return all;
-                }, current -> { });
+                },
+                current -> {});
         String path = call.request().path().replaceAll("/+$", "") + "/" + key;
         String url = BucketHosts.url(call.request(), access.isSecure(call.request()), path);
         return stored.describeNew(response(form, call.bucket(), sentKey, url, stored));
@@ -106,7 +134,8 @@ public final class FormUpload {
      */
     private static HttpHeaders policyHeaders(Request request, FormFields form, HttpHeaders headers) {
         HttpHeaders policyHeaders = headers.copy();
-        for (String name : List.of("user-agent", "referer")) request.header(name).ifPresent(value -> policyHeaders.set(name, value));
+        for (String name : List.of("user-agent", "referer"))
+            request.header(name).ifPresent(value -> policyHeaders.set(name, value));
         if (!form.raw("x-amz-algorithm").isEmpty()) policyHeaders.set("x-amz-algorithm", form.raw("x-amz-algorithm"));
         return policyHeaders;
     }
@@ -120,10 +149,12 @@ public final class FormUpload {
         HttpHeaders headers = new DefaultHttpHeaders();
         try {
             form.values().forEach((name, value) -> {
-                boolean isHeader = HEADERS.contains(name) || HEADER_GROUPS.stream().anyMatch(name::startsWith);
+                boolean isHeader =
+                        HEADERS.contains(name) || HEADER_GROUPS.stream().anyMatch(name::startsWith);
                 if (isHeader) headers.set(name, value);
                 else if (name.startsWith("x-amz-") && !NON_HEADER_FIELDS.contains(name)) {
-                    throw S3Error.INVALID_ARGUMENT.failure("field " + name + " is not supported in a form upload; nothing was stored");
+                    throw S3Error.INVALID_ARGUMENT.failure(
+                            "field " + name + " is not supported in a form upload; nothing was stored");
                 }
             });
             if (form.names().contains("acl") && headers.contains("x-amz-acl")) {
@@ -134,9 +165,13 @@ public final class FormUpload {
                 if (headers.contains("x-amz-tagging")) {
                     throw S3Error.INVALID_ARGUMENT.failure("a form cannot have both tagging and x-amz-tagging");
                 }
-                Map<String, String> tags = TagSet.parse(form.raw("tagging").getBytes(StandardCharsets.ISO_8859_1), ObjectTags.MAX_TAGS);
-                headers.set("x-amz-tagging", tags.entrySet().stream()
-                        .map(tag -> encoded(tag.getKey()) + "=" + encoded(tag.getValue())).collect(Collectors.joining("&")));
+                Map<String, String> tags =
+                        TagSet.parse(form.raw("tagging").getBytes(StandardCharsets.ISO_8859_1), ObjectTags.MAX_TAGS);
+                headers.set(
+                        "x-amz-tagging",
+                        tags.entrySet().stream()
+                                .map(tag -> encoded(tag.getKey()) + "=" + encoded(tag.getValue()))
+                                .collect(Collectors.joining("&")));
             }
         } catch (IllegalArgumentException invalid) {
             throw S3Error.INVALID_ARGUMENT.failure("a form field is not a valid header: " + invalid.getMessage());
@@ -148,14 +183,22 @@ public final class FormUpload {
         String target = form.text("success_action_redirect");
         if (target.isEmpty()) target = form.text("redirect");
         if (target.startsWith("http://") || target.startsWith("https://")) {
-            String query = "bucket=" + encoded(bucket) + "&key=" + encoded(key) + "&etag=" + encoded(stored.quotedEtag());
-            return Response.of(303).header("Location", target + (target.contains("?") ? "&" : "?") + query)
+            String query =
+                    "bucket=" + encoded(bucket) + "&key=" + encoded(key) + "&etag=" + encoded(stored.quotedEtag());
+            return Response.of(303)
+                    .header("Location", target + (target.contains("?") ? "&" : "?") + query)
                     .header("ETag", stored.quotedEtag());
         }
         Response response = switch (form.raw("success_action_status")) {
             case "200" -> Response.of(200);
-            case "201" -> XmlResponses.of(201, XmlWriter.plain("PostResponse")
-                    .text("Location", url).text("Bucket", bucket).text("Key", key).text("ETag", stored.quotedEtag()));
+            case "201" ->
+                XmlResponses.of(
+                        201,
+                        XmlWriter.plain("PostResponse")
+                                .text("Location", url)
+                                .text("Bucket", bucket)
+                                .text("Key", key)
+                                .text("ETag", stored.quotedEtag()));
             default -> Response.of(204);
         };
         return response.header("ETag", stored.quotedEtag());

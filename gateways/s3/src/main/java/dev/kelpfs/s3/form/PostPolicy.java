@@ -28,7 +28,8 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
     static final String CHECKSUMS = "x-amz-checksum-";
 
     /** Fields that are allowed without a rule. */
-    private static final Set<String> EXEMPT_FIELDS = Set.of("policy", "signature", "awsaccesskeyid", "x-amz-signature", "file");
+    private static final Set<String> EXEMPT_FIELDS =
+            Set.of("policy", "signature", "awsaccesskeyid", "x-amz-signature", "file");
 
     /**
      * Requires a field to have a given value or prefix.
@@ -75,7 +76,8 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
     private static void add(Value condition, List<Rule> rules, long[] range) {
         if (condition.hasStructValue()) {
             Map<String, Value> fields = condition.getStructValue().getFieldsMap();
-            if (fields.size() != 1) throw invalid("Invalid Simple-Condition: Simple-Conditions must have exactly one property specified.");
+            if (fields.size() != 1)
+                throw invalid("Invalid Simple-Condition: Simple-Conditions must have exactly one property specified.");
             fields.forEach((name, value) -> rules.add(new Rule(name.toLowerCase(Locale.ROOT), text(value), false)));
             return;
         }
@@ -89,8 +91,12 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
             }
             case "eq", "starts-with" -> {
                 String field = text(parts.get(1));
-                if (!field.startsWith("$")) throw invalid("Invalid Condition: a field name must start with $, got " + field);
-                rules.add(new Rule(field.substring(1).toLowerCase(Locale.ROOT), text(parts.get(2)), operator.equals("starts-with")));
+                if (!field.startsWith("$"))
+                    throw invalid("Invalid Condition: a field name must start with $, got " + field);
+                rules.add(new Rule(
+                        field.substring(1).toLowerCase(Locale.ROOT),
+                        text(parts.get(2)),
+                        operator.equals("starts-with")));
             }
             default -> throw invalid("Invalid Condition: unknown operator " + operator);
         }
@@ -103,7 +109,8 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
 
     private static long number(Value value) {
         double number = value.hasStringValue() && value.getStringValue().matches("[0-9]{1,15}")
-                ? Double.parseDouble(value.getStringValue()) : value.getNumberValue();
+                ? Double.parseDouble(value.getStringValue())
+                : value.getNumberValue();
         boolean isNumber = value.hasNumberValue() || value.hasStringValue();
         if (!isNumber || number < 0 || number != Math.rint(number)) throw invalid("Invalid content-length-range.");
         return (long) number;
@@ -127,13 +134,15 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
                 default -> form.text(rule.field);
             };
             if (!rule.holds(given)) {
-                throw denied("Policy Condition failed: [\"" + (rule.isPrefix ? "starts-with" : "eq") + "\", \"$" + rule.field + "\", \""
-                        + rule.value + "\"]");
+                throw denied("Policy Condition failed: [\"" + (rule.isPrefix ? "starts-with" : "eq") + "\", \"$"
+                        + rule.field + "\", \"" + rule.value + "\"]");
             }
         }
         Set<String> extra = new TreeSet<>(form.names());
         extra.add("bucket");
-        extra.removeIf(name -> EXEMPT_FIELDS.contains(name) || name.startsWith("x-ignore-") || name.startsWith(CHECKSUMS)
+        extra.removeIf(name -> EXEMPT_FIELDS.contains(name)
+                || name.startsWith("x-ignore-")
+                || name.startsWith(CHECKSUMS)
                 || rules.stream().anyMatch(rule -> rule.field.equals(name)));
         if (!extra.isEmpty()) throw denied("Extra input fields: " + String.join(", ", extra));
     }

@@ -31,6 +31,7 @@ public final class KeyManagement implements AutoCloseable {
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(30);
     /** How long a shared key is used before checking again that it has not been deleted. */
     private static final Duration CONFIRM_INTERVAL = Duration.ofSeconds(2);
+
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
@@ -42,6 +43,7 @@ public final class KeyManagement implements AutoCloseable {
     private final Semaphore calls = new Semaphore(MAX_CONCURRENT_CALLS, true);
     /** Unwrapped keys, by ciphertext. */
     private final KeyCache<byte[]> unwrapped;
+
     private final KeyCache<SharedKey> bucketKeys;
     private final PeriodicTask renewal;
     private volatile boolean isUnavailable;
@@ -60,15 +62,22 @@ public final class KeyManagement implements AutoCloseable {
         this.login = new KmsLogin(connection, settings.credentials(), ticker);
         this.unwrapped = new KeyCache<>(ticker);
         this.bucketKeys = new KeyCache<>(ticker);
-        this.renewal = new PeriodicTask("renewing the KMS token",
-                Thread.ofVirtual().name("kelp-kms-renewal").factory(), ticker, RENEWAL_INTERVAL, this::renew);
+        this.renewal = new PeriodicTask(
+                "renewing the KMS token",
+                Thread.ofVirtual().name("kelp-kms-renewal").factory(),
+                ticker,
+                RENEWAL_INTERVAL,
+                this::renew);
     }
 
     /** Starts the client. Succeeds even if the KMS is currently unreachable. */
     public static KeyManagement start(KmsSettings settings, Ticker ticker) {
         KeyManagement started = new KeyManagement(settings, ticker);
-        if (settings.address().getScheme().equals("http") && !settings.address().getHost().matches("localhost|127\\..*|\\[::1]")) {
-            LOG.warn("the connection to the KMS at {} is unencrypted, which exposes object keys to eavesdroppers;" + " use https://",
+        if (settings.address().getScheme().equals("http")
+                && !settings.address().getHost().matches("localhost|127\\..*|\\[::1]")) {
+            LOG.warn(
+                    "the connection to the KMS at {} is unencrypted, which exposes object keys to eavesdroppers;"
+                            + " use https://",
                     settings.address());
         }
         started.renewal.startImmediately();
@@ -78,8 +87,10 @@ public final class KeyManagement implements AutoCloseable {
     /** Resolves a client-supplied key ID to a transit engine key name. */
     public String name(String id) {
         if (KeyNames.isDefault(id)) {
-            if (!settings.defaultKey().isEmpty()) return KeyNames.of(settings.defaultKey()).orElseThrow();
-            throw S3Error.KMS_NOT_FOUND.failure("This server has no default key; specify one with x-amz-server-side-encryption-aws-kms-key-id");
+            if (!settings.defaultKey().isEmpty())
+                return KeyNames.of(settings.defaultKey()).orElseThrow();
+            throw S3Error.KMS_NOT_FOUND.failure(
+                    "This server has no default key; specify one with x-amz-server-side-encryption-aws-kms-key-id");
         }
         return KeyNames.of(id).orElseThrow(() -> S3Error.KMS_NOT_FOUND.failure("Invalid keyId '" + id + "'"));
     }
@@ -113,7 +124,8 @@ public final class KeyManagement implements AutoCloseable {
      */
     private void confirm(String name, SharedKey shared) {
         long seen = shared.seen.get();
-        if (ticker.since(seen).compareTo(CONFIRM_INTERVAL) < 0 || !shared.seen.compareAndSet(seen, ticker.nanos())) return;
+        if (ticker.since(seen).compareTo(CONFIRM_INTERVAL) < 0 || !shared.seen.compareAndSet(seen, ticker.nanos()))
+            return;
         WrappedKey wrapped = shared.key.wrapped();
         try {
             key(call("decrypt", wrapped.name(), new JsonObject().put("ciphertext", wrapped.ciphertext())));
@@ -151,13 +163,16 @@ public final class KeyManagement implements AutoCloseable {
     }
 
     private static String text(Response response, String member) {
-        return response.part("data").getFieldsOrDefault(member, Value.getDefaultInstance()).getStringValue();
+        return response.part("data")
+                .getFieldsOrDefault(member, Value.getDefaultInstance())
+                .getStringValue();
     }
 
     private static byte[] key(Response response) {
         byte[] key = Base64.getDecoder().decode(text(response, "plaintext"));
         if (key.length == KEY_BYTES) return key;
-        throw S3Error.KMS_INVALID_STATE.failure("the KMS returned a key of " + key.length + " bytes, expected " + KEY_BYTES);
+        throw S3Error.KMS_INVALID_STATE.failure(
+                "the KMS returned a key of " + key.length + " bytes, expected " + KEY_BYTES);
     }
 
     private Response call(String operation, String name, JsonObject body) {
@@ -193,7 +208,8 @@ public final class KeyManagement implements AutoCloseable {
             response = connection.post(path, body, token, deadline);
         }
         if (response.status() != FORBIDDEN || !login.isValid(token, deadline)) return response;
-        throw S3Error.KMS_NOT_FOUND.failure("Key '" + name + "' does not exist, or this server is not authorized to use it");
+        throw S3Error.KMS_NOT_FOUND.failure(
+                "Key '" + name + "' does not exist, or this server is not authorized to use it");
     }
 
     private S3Exception toS3Exception(String name, Response response) {
@@ -203,12 +219,14 @@ public final class KeyManagement implements AutoCloseable {
             LOG.error("the KMS at {} rejected a call for key {}: {}", settings.address(), name, problem);
             return S3Error.INTERNAL_ERROR.failure();
         }
-        if (problem.contains("key not found")) return S3Error.KMS_NOT_FOUND.failure("Key '" + name + "' does not exist");
+        if (problem.contains("key not found"))
+            return S3Error.KMS_NOT_FOUND.failure("Key '" + name + "' does not exist");
         if (problem.contains("disallowed by policy")) {
             return S3Error.KMS_DISABLED.failure("The required version of key '" + name + "' is disabled");
         }
         if (problem.contains("message authentication failed")) {
-            return S3Error.ACCESS_DENIED.failure("The object's key was not encrypted with key '" + name + "', or was modified");
+            return S3Error.ACCESS_DENIED.failure(
+                    "The object's key was not encrypted with key '" + name + "', or was modified");
         }
         return S3Error.KMS_INVALID_STATE.failure("Key '" + name + "' cannot be used: " + problem);
     }
@@ -222,13 +240,17 @@ public final class KeyManagement implements AutoCloseable {
         // Log once per outage, not per request.
         if (!isUnavailable) LOG.warn("the KMS at {} is unavailable: {} {}", settings.address(), reason, detail);
         isUnavailable = true;
-        return S3Error.SERVICE_UNAVAILABLE.failure("The key management service is unavailable: " + reason + ". Please try again.");
+        return S3Error.SERVICE_UNAVAILABLE.failure(
+                "The key management service is unavailable: " + reason + ". Please try again.");
     }
 
     private void renew() {
         unwrapped.evictExpired();
         bucketKeys.evictExpired();
-        settings.connections().files().refresh().forEach(problem -> LOG.error("{}; keeping the previous certificate", problem));
+        settings.connections()
+                .files()
+                .refresh()
+                .forEach(problem -> LOG.error("{}; keeping the previous certificate", problem));
         try {
             login.renew(Deadline.in(ticker, settings.timeout()));
         } catch (S3Exception rejected) {

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 final class KeyNames {
     /** The key that AWS uses when a client specifies none. */
     private static final String DEFAULT = "alias/aws/s3";
+
     private static final Pattern ID = Pattern.compile(
             "(?:arn:aws[a-z-]*:kms:[a-z0-9-]*:[0-9]*:)?(?:key/|alias/)?([A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-9_])?)");
 

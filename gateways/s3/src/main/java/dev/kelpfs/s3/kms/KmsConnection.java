@@ -33,10 +33,14 @@ final class KmsConnection implements AutoCloseable {
 
     KmsConnection(KmsSettings settings) {
         this.settings = settings;
-        this.client = settings.connections().http().client().connectTimeout(settings.timeout())
+        this.client = settings.connections()
+                .http()
+                .client()
+                .connectTimeout(settings.timeout())
                 // An OpenBao standby may redirect to the leader.
                 .followRedirects(HttpClient.Redirect.NORMAL)
-                .executor(task -> Thread.ofVirtual().name("kelp-kms").start(task)).build();
+                .executor(task -> Thread.ofVirtual().name("kelp-kms").start(task))
+                .build();
     }
 
     /**
@@ -61,8 +65,16 @@ final class KmsConnection implements AutoCloseable {
 
         /** Returns the error text reported by the KMS. */
         String problem() {
-            String errors = document.getFieldsOrDefault("errors", Value.getDefaultInstance()).getListValue().getValuesList().stream()
-                    .map(Value::getStringValue).map(String::strip).filter(each -> !each.isEmpty()).collect(Collectors.joining("; "));
+            String errors =
+                    document
+                            .getFieldsOrDefault("errors", Value.getDefaultInstance())
+                            .getListValue()
+                            .getValuesList()
+                            .stream()
+                            .map(Value::getStringValue)
+                            .map(String::strip)
+                            .filter(each -> !each.isEmpty())
+                            .collect(Collectors.joining("; "));
             return errors.isEmpty() ? "status " + status : errors;
         }
     }
@@ -104,7 +116,8 @@ final class KmsConnection implements AutoCloseable {
         Duration remaining = deadline.remaining();
         // The HTTP client's own timeout does not cover the body.
         CompletableFuture<HttpResponse<byte[]>> response = client.sendAsync(
-                request.timeout(remaining).build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
+                request.timeout(remaining).build(),
+                BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         try {
             HttpResponse<byte[]> done = response.get(remaining.toNanos(), TimeUnit.NANOSECONDS);
             return new Response(done.statusCode(), document(done.body()));

@@ -27,6 +27,7 @@ final class KmsLogin {
     private final Ticker ticker;
     /** Serializes logins. */
     private final ReentrantLock lock = new ReentrantLock();
+
     private String token = "";
     private long renewalNanos;
 
@@ -43,7 +44,8 @@ final class KmsLogin {
 
     private String locked(Deadline deadline, Step step) throws IOException {
         try {
-            if (!lock.tryLock(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)) throw new IOException("timed out waiting for a concurrent login");
+            if (!lock.tryLock(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS))
+                throw new IOException("timed out waiting for a concurrent login");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
@@ -78,27 +80,34 @@ final class KmsLogin {
             renewalNanos = ticker.nanos();
             return;
         }
-        Response response = connection.post("auth/approle/login",
-                new JsonObject().put("role_id", credentials.role()).put("secret_id", secret), "", deadline);
+        Response response = connection.post(
+                "auth/approle/login",
+                new JsonObject().put("role_id", credentials.role()).put("secret_id", secret),
+                "",
+                deadline);
         if (response.isRetryable()) throw new IOException("login failed: " + response.problem());
         if (!response.isOk()) {
             LOG.error("the KMS rejected the login with role_id and secret_id: {}", response.problem());
             throw S3Error.INTERNAL_ERROR.failure();
         }
-        token = response.part("auth").getFieldsOrDefault("client_token", Value.getDefaultInstance()).getStringValue();
+        token = response.part("auth")
+                .getFieldsOrDefault("client_token", Value.getDefaultInstance())
+                .getStringValue();
         renewAfter(response.part("auth"));
     }
 
     /** Schedules renewal halfway through the lease, which leaves time to retry. */
     private void renewAfter(Struct lease) {
-        long seconds = (long) lease.getFieldsOrDefault("lease_duration", Value.getDefaultInstance()).getNumberValue();
+        long seconds = (long) lease.getFieldsOrDefault("lease_duration", Value.getDefaultInstance())
+                .getNumberValue();
         renewalNanos = ticker.nanos() + TimeUnit.SECONDS.toNanos(seconds > 0 ? seconds : DEFAULT_LEASE_SECONDS) / 2;
     }
 
     /** Renews the token if that is due, and picks up a new token from its file. */
     void renew(Deadline deadline) throws IOException {
         locked(deadline, () -> {
-            boolean isReplaced = credentials.role().isEmpty() && !token.equals(credentials.secret().read());
+            boolean isReplaced = credentials.role().isEmpty()
+                    && !token.equals(credentials.secret().read());
             if (token.isEmpty() || isReplaced) logIn(deadline);
             if (ticker.nanos() - renewalNanos < 0) return;
             Response response = connection.post("auth/token/renew-self", new JsonObject(), token, deadline);

@@ -34,14 +34,24 @@ public final class KmsSection {
         } catch (InvalidProtocolBufferException malformed) {
             throw new ConfigurationException("invalid JSON: " + malformed.getMessage(), malformed);
         }
-        Struct section = document.getFieldsOrDefault(NAME, Value.getDefaultInstance()).getStructValue();
-        if (section.getFieldsOrDefault("buckets", Value.getDefaultInstance()).getStructValue().getFieldsCount() > 0) {
-            throw new ConfigurationException("kms.buckets is not supported; all buckets use the keys of kms.default_provider");
+        Struct section =
+                document.getFieldsOrDefault(NAME, Value.getDefaultInstance()).getStructValue();
+        if (section.getFieldsOrDefault("buckets", Value.getDefaultInstance())
+                        .getStructValue()
+                        .getFieldsCount()
+                > 0) {
+            throw new ConfigurationException(
+                    "kms.buckets is not supported; all buckets use the keys of kms.default_provider");
         }
         Map<String, String> settings = new HashMap<>();
-        Set<String> providers =
-                section.getFieldsOrDefault("providers", Value.getDefaultInstance()).getStructValue().getFieldsMap().keySet();
-        if (providers.size() == 1) settings.put(Configuration.variable("kms.default_provider"), providers.iterator().next());
+        Set<String> providers = section.getFieldsOrDefault("providers", Value.getDefaultInstance())
+                .getStructValue()
+                .getFieldsMap()
+                .keySet();
+        if (providers.size() == 1)
+            settings.put(
+                    Configuration.variable("kms.default_provider"),
+                    providers.iterator().next());
         put(settings, NAME, section);
         if (providers.size() > 1 && !settings.containsKey(Configuration.variable("kms.default_provider"))) {
             throw new ConfigurationException("kms.default_provider must name one of " + String.join(", ", providers));
@@ -55,9 +65,10 @@ public final class KmsSection {
             switch (value.getKindCase()) {
                 case STRUCT_VALUE -> put(settings, key, value.getStructValue());
                 case STRING_VALUE -> settings.put(Configuration.variable(key), value.getStringValue());
-                case NUMBER_VALUE -> settings.put(Configuration.variable(key), Long.toString((long) value.getNumberValue()));
+                case NUMBER_VALUE ->
+                    settings.put(Configuration.variable(key), Long.toString((long) value.getNumberValue()));
                 case BOOL_VALUE -> settings.put(Configuration.variable(key), Boolean.toString(value.getBoolValue()));
-                default -> { }
+                default -> {}
             }
         });
     }

@@ -41,7 +41,8 @@ public final class ExpirationHeader {
     public S3Handler addTo(S3Handler handler) {
         return call -> {
             Response response = handler.handle(call);
-            if (response.status() < FIRST_REDIRECTION) value(call).ifPresent(value -> response.header("x-amz-expiration", value));
+            if (response.status() < FIRST_REDIRECTION)
+                value(call).ifPresent(value -> response.header("x-amz-expiration", value));
             return response;
         };
     }
@@ -49,7 +50,8 @@ public final class ExpirationHeader {
     private Optional<String> value(S3Call call) {
         try {
             Optional<Entry> bucket = objects.files().find(objects.bucket(call.bucket()));
-            ByteString document = bucket.map(entry -> entry.getExtendedOrDefault(LifecycleHandlers.ATTRIBUTE, ByteString.EMPTY))
+            ByteString document = bucket.map(
+                            entry -> entry.getExtendedOrDefault(LifecycleHandlers.ATTRIBUTE, ByteString.EMPTY))
                     .orElse(ByteString.EMPTY);
             if (document.isEmpty()) return Optional.empty();
             String version = call.parameter("versionId");
@@ -83,7 +85,8 @@ public final class ExpirationHeader {
             Instant end = rule.expiry(object).orElse(Instant.MAX);
             if (!end.isBefore(first)) continue;
             first = end;
-            value = "expiry-date=\"" + HttpDates.format(end) + "\", rule-id=\"" + UriEncoding.encode(rule.id(), false) + "\"";
+            value = "expiry-date=\"" + HttpDates.format(end) + "\", rule-id=\"" + UriEncoding.encode(rule.id(), false)
+                    + "\"";
         }
         return Optional.of(value).filter(text -> !text.isEmpty());
     }

@@ -1,11 +1,11 @@
 package dev.kelpfs.s3.lifecycle;
 
+import dev.kelpfs.filesystem.FileTree.Changes;
 import dev.kelpfs.s3.listing.BucketWalk;
 import dev.kelpfs.s3.lock.ObjectLock;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.object.StoredObject;
-import dev.kelpfs.filesystem.FileTree.Changes;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import java.io.IOException;
 import java.time.Instant;
@@ -44,8 +44,10 @@ final class KeyExpiry {
             if (deleteNoncurrent(key, id)) count++;
         }
         StoredObject latest = expired.latest;
-        boolean isExpired = latest != null && (latest.isDeleteMarker()
-                ? count == expired.older && deleteMarker(latest) : isExpired(latest) && deleteLatest(key));
+        boolean isExpired = latest != null
+                && (latest.isDeleteMarker()
+                        ? count == expired.older && deleteMarker(latest)
+                        : isExpired(latest) && deleteLatest(key));
         if (isExpired) count++;
         for (Move each : expired.moves) move(key, each);
         if (count > 0) objects.removeEmptyFolders(at(key));
@@ -67,13 +69,19 @@ final class KeyExpiry {
         private Instant nextWritten = Instant.MAX;
 
         void add(StoredObject version, boolean isLatest) {
-            Instant since = isLatest ? version.modified() : version.noncurrentSince().orElse(nextWritten);
-            boolean isExpired = isLatest ? isExpired(version) : rules.stream().anyMatch(rule -> rule.expires(version, since, older, now));
+            Instant since =
+                    isLatest ? version.modified() : version.noncurrentSince().orElse(nextWritten);
+            boolean isExpired = isLatest
+                    ? isExpired(version)
+                    : rules.stream().anyMatch(rule -> rule.expires(version, since, older, now));
             if (!isExpired && !version.isDeleteMarker()) {
-                rules.stream().flatMap(rule -> rule.storageClass(version, isLatest, since, isLatest ? 0 : older, now).stream())
+                rules.stream()
+                        .flatMap(
+                                rule -> rule.storageClass(version, isLatest, since, isLatest ? 0 : older, now).stream())
                         .filter(target -> Transition.isColder(target, version.storageClass()))
                         .reduce((one, other) -> Transition.isColder(other, one) ? other : one)
-                        .ifPresent(coldest -> moves.add(new Move(version.versionId(), version.modifiedSeconds(), coldest)));
+                        .ifPresent(coldest ->
+                                moves.add(new Move(version.versionId(), version.modifiedSeconds(), coldest)));
             }
             if (isLatest) {
                 latest = version;
@@ -100,7 +108,8 @@ final class KeyExpiry {
     private boolean deleteLatest(String key) throws IOException {
         String owner = ObjectAttributes.owner(objects.requireBucket(bucket));
         return change(key, changes -> {
-            boolean isStillExpired = objects.find(changes, at(key)).filter(this::isExpired).isPresent();
+            boolean isStillExpired =
+                    objects.find(changes, at(key)).filter(this::isExpired).isPresent();
             if (isStillExpired) objects.delete(changes, at(key), owner);
             return isStillExpired;
         });
@@ -110,8 +119,12 @@ final class KeyExpiry {
     private boolean deleteNoncurrent(String key, String id) throws IOException {
         return change(key, changes -> {
             Optional<StoredObject> version = objects.find(changes, at(key), id);
-            boolean isLatest = objects.find(changes, at(key), "").filter(each -> each.versionId().equals(id)).isPresent();
-            if (version.isEmpty() || isLatest || ObjectLock.of(version.get().entry()).isProtected(now, false)) return false;
+            boolean isLatest = objects.find(changes, at(key), "")
+                    .filter(each -> each.versionId().equals(id))
+                    .isPresent();
+            if (version.isEmpty()
+                    || isLatest
+                    || ObjectLock.of(version.get().entry()).isProtected(now, false)) return false;
             objects.deleteVersion(changes, bucket, version.get());
             return true;
         });
@@ -122,7 +135,8 @@ final class KeyExpiry {
         change(key, changes -> {
             Optional<StoredObject> version = objects.find(changes, at(key), target.id);
             boolean isSame = version.filter(each -> each.modifiedSeconds() == target.writtenSeconds
-                    && Transition.isColder(target.storageClass, each.storageClass())).isPresent();
+                            && Transition.isColder(target.storageClass, each.storageClass()))
+                    .isPresent();
             if (isSame) objects.putStorageClass(changes, bucket, version.get(), target.storageClass);
             return isSame;
         });

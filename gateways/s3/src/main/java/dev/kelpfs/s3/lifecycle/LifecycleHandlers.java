@@ -14,6 +14,7 @@ import java.util.List;
 public final class LifecycleHandlers {
     /** The extended attribute that holds the rules as an XML document. */
     static final String ATTRIBUTE = "s3-bucket-lifecycle-configuration-xml";
+
     private static final String MIN_SIZE_HEADER = "x-amz-transition-default-minimum-object-size";
     /** Small objects never transition, whatever the storage class. Terraform waits until it reads this value back. */
     private static final String FOR_ALL_CLASSES = "all_storage_classes_128K";
@@ -27,7 +28,9 @@ public final class LifecycleHandlers {
     public Response get(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         if (!bucket.containsExtended(ATTRIBUTE)) throw S3Error.NO_SUCH_LIFECYCLE_CONFIGURATION.failure();
-        return Response.of(200).header("Content-Type", "application/xml").header(MIN_SIZE_HEADER, FOR_ALL_CLASSES)
+        return Response.of(200)
+                .header("Content-Type", "application/xml")
+                .header(MIN_SIZE_HEADER, FOR_ALL_CLASSES)
                 .body(bucket.getExtendedOrThrow(ATTRIBUTE).toByteArray());
     }
 
@@ -49,7 +52,9 @@ public final class LifecycleHandlers {
         List<LifecycleRule> rules = LifecycleRules.parse(sent);
         boolean hasIds = XmlElement.parse(sent, "LifecycleConfiguration").children("Rule").stream()
                 .noneMatch(rule -> rule.text("ID").isEmpty());
-        return hasIds ? ByteString.copyFrom(sent) : ByteString.copyFromUtf8(LifecycleRules.document(rules).end());
+        return hasIds
+                ? ByteString.copyFrom(sent)
+                : ByteString.copyFromUtf8(LifecycleRules.document(rules).end());
     }
 
     public Response delete(S3Call call) throws IOException {

@@ -17,8 +17,14 @@ import java.util.Optional;
  * @param day the length of a day, which can be shortened to test rules
  */
 record LifecycleRule(
-        String id, boolean isEnabled, Filter filter, Expiration expiration, Noncurrent noncurrent, long abortDays,
-        List<Transition> transitions, Duration day) {
+        String id,
+        boolean isEnabled,
+        Filter filter,
+        Expiration expiration,
+        Noncurrent noncurrent,
+        long abortDays,
+        List<Transition> transitions,
+        Duration day) {
     LifecycleRule {
         transitions = List.copyOf(transitions);
     }
@@ -61,7 +67,9 @@ record LifecycleRule(
         }
 
         boolean matches(StoredObject object) {
-            return object.key().startsWith(prefix) && object.bytes() > moreThan && object.bytes() < lessThan
+            return object.key().startsWith(prefix)
+                    && object.bytes() > moreThan
+                    && object.bytes() < lessThan
                     && ObjectTags.of(object.entry().getExtendedMap()).entrySet().containsAll(tags.entrySet());
         }
     }
@@ -88,7 +96,10 @@ record LifecycleRule(
      * @param newer the number of versions between this one and the current one
      */
     boolean expires(StoredObject version, Instant since, long newer, Instant now) {
-        return isEnabled && !noncurrent.equals(Noncurrent.NEVER) && newer >= noncurrent.kept && filter.matches(version)
+        return isEnabled
+                && !noncurrent.equals(Noncurrent.NEVER)
+                && newer >= noncurrent.kept
+                && filter.matches(version)
                 && (noncurrent.days == 0 || !now.isBefore(end(since, noncurrent.days, day)));
     }
 
@@ -97,15 +108,23 @@ record LifecycleRule(
      * are the same as for {@link Transition#isDue}.
      */
     Optional<String> storageClass(StoredObject version, boolean isLatest, Instant since, long newer, Instant now) {
-        if (!isEnabled || transitions.isEmpty() || !filter.matches(version) || !Transition.isEligible(version, filter)) {
+        if (!isEnabled
+                || transitions.isEmpty()
+                || !filter.matches(version)
+                || !Transition.isEligible(version, filter)) {
             return Optional.empty();
         }
-        return transitions.stream().filter(each -> each.isDue(isLatest, since, newer, now, day)).map(Transition::storageClass)
+        return transitions.stream()
+                .filter(each -> each.isDue(isLatest, since, newer, now, day))
+                .map(Transition::storageClass)
                 .reduce((one, other) -> Transition.isColder(other, one) ? other : one);
     }
 
     boolean aborts(String key, Instant initiated, Instant now) {
-        return isEnabled && abortDays > 0 && key.startsWith(filter.prefix) && !now.isBefore(end(initiated, abortDays, day));
+        return isEnabled
+                && abortDays > 0
+                && key.startsWith(filter.prefix)
+                && !now.isBefore(end(initiated, abortDays, day));
     }
 
     /**

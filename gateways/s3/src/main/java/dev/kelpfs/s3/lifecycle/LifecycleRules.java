@@ -37,7 +37,9 @@ final class LifecycleRules {
     static List<LifecycleRule> parse(byte[] document) {
         List<XmlElement> elements = elements(document);
         List<LifecycleRule> rules = rules(elements);
-        if (elements.stream().allMatch(rule -> rule.child("Filter").isPresent() || rule.child("Prefix").isPresent())) return rules;
+        if (elements.stream()
+                .allMatch(rule ->
+                        rule.child("Filter").isPresent() || rule.child("Prefix").isPresent())) return rules;
         throw S3Error.MALFORMED_XML.failure("a rule requires a Filter; use an empty one to match all objects");
     }
 
@@ -56,7 +58,8 @@ final class LifecycleRules {
         Set<String> ids = new HashSet<>();
         for (XmlElement element : elements) {
             LifecycleRule rule = rule(element, rules.size() + 1);
-            if (!ids.add(rule.id())) throw S3Error.INVALID_ARGUMENT.failure("Rule ID must be unique. Found same ID for more than one rule");
+            if (!ids.add(rule.id()))
+                throw S3Error.INVALID_ARGUMENT.failure("Rule ID must be unique. Found same ID for more than one rule");
             rules.add(rule);
         }
         return rules;
@@ -64,9 +67,11 @@ final class LifecycleRules {
 
     private static LifecycleRule rule(XmlElement element, int number) {
         String id = element.text("ID");
-        if (id.length() > MAX_ID_LENGTH) throw S3Error.INVALID_ARGUMENT.failure("ID length should not exceed allowed limit of 255");
+        if (id.length() > MAX_ID_LENGTH)
+            throw S3Error.INVALID_ARGUMENT.failure("ID length should not exceed allowed limit of 255");
         String status = element.text("Status");
-        if (!status.equals("Enabled") && !status.equals("Disabled")) throw S3Error.MALFORMED_XML.failure("Status must be Enabled or Disabled");
+        if (!status.equals("Enabled") && !status.equals("Disabled"))
+            throw S3Error.MALFORMED_XML.failure("Status must be Enabled or Disabled");
         Optional<XmlElement> expiration = element.child("Expiration");
         Optional<XmlElement> noncurrent = element.child("NoncurrentVersionExpiration");
         Optional<XmlElement> abort = element.child("AbortIncompleteMultipartUpload");
@@ -75,10 +80,14 @@ final class LifecycleRules {
             throw S3Error.INVALID_REQUEST.failure("At least one action needs to be specified in a rule");
         }
         LifecycleRule rule = new LifecycleRule(
-                id.isEmpty() ? "rule-" + number : id, status.equals("Enabled"), filter(element),
+                id.isEmpty() ? "rule-" + number : id,
+                status.equals("Enabled"),
+                filter(element),
                 expiration.map(LifecycleRules::expiration).orElse(Expiration.NEVER),
                 noncurrent.map(LifecycleRules::noncurrent).orElse(Noncurrent.NEVER),
-                abort.map(LifecycleRules::abortDays).orElse(0L), transitions, LifecycleRun.DAY);
+                abort.map(LifecycleRules::abortDays).orElse(0L),
+                transitions,
+                LifecycleRun.DAY);
         requireOrder(rule);
         return rule;
     }
@@ -92,12 +101,18 @@ final class LifecycleRules {
             all.add(new Transition(storageClass(each), false, nonNegativeDays(each, "Days"), date(each), 0));
         }
         for (XmlElement each : rule.children(NONCURRENT_TRANSITION)) {
-            if (each.child("NoncurrentDays").isEmpty()) throw S3Error.MALFORMED_XML.failure(NONCURRENT_TRANSITION + " requires NoncurrentDays");
-            all.add(new Transition(storageClass(each), true, nonNegativeDays(each, "NoncurrentDays"), Optional.empty(), kept(each)));
+            if (each.child("NoncurrentDays").isEmpty())
+                throw S3Error.MALFORMED_XML.failure(NONCURRENT_TRANSITION + " requires NoncurrentDays");
+            all.add(new Transition(
+                    storageClass(each), true, nonNegativeDays(each, "NoncurrentDays"), Optional.empty(), kept(each)));
         }
-        long distinct = all.stream().map(each -> each.storageClass() + each.isNoncurrent()).distinct().count();
+        long distinct = all.stream()
+                .map(each -> each.storageClass() + each.isNoncurrent())
+                .distinct()
+                .count();
         if (distinct == all.size()) return all;
-        throw S3Error.INVALID_REQUEST.failure("'StorageClass' must be different for 'Transition' actions in same 'Rule'");
+        throw S3Error.INVALID_REQUEST.failure(
+                "'StorageClass' must be different for 'Transition' actions in same 'Rule'");
     }
 
     private static String storageClass(XmlElement transition) {
@@ -115,19 +130,25 @@ final class LifecycleRules {
     /** Checks that transitions come before expiration, since an expired object cannot transition. */
     private static void requireOrder(LifecycleRule rule) {
         for (Transition each : rule.transitions()) {
-            long end = each.isNoncurrent() ? rule.noncurrent().days() : rule.expiration().days();
+            long end = each.isNoncurrent()
+                    ? rule.noncurrent().days()
+                    : rule.expiration().days();
             if (end == 0 || each.date().isPresent() || each.days() < end) continue;
-            throw S3Error.INVALID_ARGUMENT.failure("expiration days must be greater than transition days in the same rule, got " + end + " and " + each.days());
+            throw S3Error.INVALID_ARGUMENT.failure(
+                    "expiration days must be greater than transition days in the same rule, got " + end + " and "
+                            + each.days());
         }
     }
 
     private static Expiration expiration(XmlElement element) {
         if (element.children().size() != 1) {
-            throw S3Error.MALFORMED_XML.failure("Expiration must have exactly one of Days, Date and ExpiredObjectDeleteMarker");
+            throw S3Error.MALFORMED_XML.failure(
+                    "Expiration must have exactly one of Days, Date and ExpiredObjectDeleteMarker");
         }
         String removesMarkers = element.text("ExpiredObjectDeleteMarker");
         if (!List.of("", "true", "false").contains(removesMarkers)) {
-            throw S3Error.MALFORMED_XML.failure("ExpiredObjectDeleteMarker must be true or false, got " + removesMarkers);
+            throw S3Error.MALFORMED_XML.failure(
+                    "ExpiredObjectDeleteMarker must be true or false, got " + removesMarkers);
         }
         return new Expiration(days(element, "Days"), date(element), removesMarkers.equals("true"));
     }
@@ -139,7 +160,8 @@ final class LifecycleRules {
 
     private static Noncurrent noncurrent(XmlElement element) {
         Noncurrent noncurrent = new Noncurrent(days(element, "NoncurrentDays"), kept(element));
-        if (noncurrent.equals(Noncurrent.NEVER)) throw S3Error.MALFORMED_XML.failure("NoncurrentVersionExpiration requires NoncurrentDays");
+        if (noncurrent.equals(Noncurrent.NEVER))
+            throw S3Error.MALFORMED_XML.failure("NoncurrentVersionExpiration requires NoncurrentDays");
         return noncurrent;
     }
 
@@ -157,19 +179,26 @@ final class LifecycleRules {
         if (rule.child("Filter").filter(each -> each.children().size() > 1).isPresent()) {
             throw S3Error.MALFORMED_XML.failure("multiple Filter conditions must be wrapped in And");
         }
-        XmlElement filter = rule.child("Filter").flatMap(each -> each.child("And").or(() -> Optional.of(each))).orElse(rule);
+        XmlElement filter = rule.child("Filter")
+                .flatMap(each -> each.child("And").or(() -> Optional.of(each)))
+                .orElse(rule);
         Map<String, String> tags = new LinkedHashMap<>();
         for (XmlElement tag : filter.children("Tag")) tags.put(tag.text("Key"), tag.text("Value"));
         return new Filter(
-                filter.child("Prefix").map(XmlElement::exactText).orElse(""), tags,
-                filter.child("ObjectSizeGreaterThan").map(LifecycleRules::number).orElse(-1L),
-                filter.child("ObjectSizeLessThan").map(LifecycleRules::number).orElse(Long.MAX_VALUE), rule.child("Prefix").isPresent());
+                filter.child("Prefix").map(XmlElement::exactText).orElse(""),
+                tags,
+                filter.child("ObjectSizeGreaterThan")
+                        .map(LifecycleRules::number)
+                        .orElse(-1L),
+                filter.child("ObjectSizeLessThan").map(LifecycleRules::number).orElse(Long.MAX_VALUE),
+                rule.child("Prefix").isPresent());
     }
 
     private static long days(XmlElement action, String name) {
         if (action.child(name).isEmpty()) return 0;
         long days = dayNumber(action.child(name).get());
-        if (days < 1) throw S3Error.INVALID_ARGUMENT.failure("'" + name + "' for a lifecycle action must be a positive integer");
+        if (days < 1)
+            throw S3Error.INVALID_ARGUMENT.failure("'" + name + "' for a lifecycle action must be a positive integer");
         return days;
     }
 
@@ -181,7 +210,8 @@ final class LifecycleRules {
     }
 
     private static long number(XmlElement element) {
-        if (!element.text().matches("-?[0-9]{1,18}")) throw S3Error.MALFORMED_XML.failure(element.name() + " must be a number");
+        if (!element.text().matches("-?[0-9]{1,18}"))
+            throw S3Error.MALFORMED_XML.failure(element.name() + " must be a number");
         return Long.parseLong(element.text());
     }
 
@@ -189,7 +219,8 @@ final class LifecycleRules {
         String text = expiration.text("Date");
         if (text.isEmpty()) return Optional.empty();
         try {
-            Instant date = OffsetDateTime.parse(text.length() == "2026-12-31".length() ? text + "T00:00:00Z" : text).toInstant();
+            Instant date = OffsetDateTime.parse(text.length() == "2026-12-31".length() ? text + "T00:00:00Z" : text)
+                    .toInstant();
             if (date.equals(date.truncatedTo(ChronoUnit.DAYS))) return Optional.of(date);
             throw S3Error.INVALID_ARGUMENT.failure("'Date' must be at midnight GMT");
         } catch (DateTimeParseException noDate) {
@@ -216,7 +247,10 @@ final class LifecycleRules {
                 if (noncurrent.kept() > 0) xml.text("NewerNoncurrentVersions", noncurrent.kept());
                 xml.close();
             }
-            if (rule.abortDays() > 0) xml.open("AbortIncompleteMultipartUpload").text("DaysAfterInitiation", rule.abortDays()).close();
+            if (rule.abortDays() > 0)
+                xml.open("AbortIncompleteMultipartUpload")
+                        .text("DaysAfterInitiation", rule.abortDays())
+                        .close();
             rule.transitions().forEach(each -> write(xml, each));
             xml.close();
         }
@@ -229,23 +263,34 @@ final class LifecycleRules {
             if (transition.kept() > 0) xml.text("NewerNoncurrentVersions", transition.kept());
         } else {
             xml.open(TRANSITION);
-            transition.date().ifPresentOrElse(date -> xml.text("Date", date.toString()), () -> xml.text("Days", transition.days()));
+            transition
+                    .date()
+                    .ifPresentOrElse(
+                            date -> xml.text("Date", date.toString()), () -> xml.text("Days", transition.days()));
         }
         xml.text("StorageClass", transition.storageClass()).close();
     }
 
     private static void write(XmlWriter xml, Expiration expiration) {
-        if (expiration.days() > 0) xml.open("Expiration").text("Days", expiration.days()).close();
-        expiration.date().ifPresent(date -> xml.open("Expiration").text("Date", date.toString()).close());
-        if (expiration.removesMarkers()) xml.open("Expiration").text("ExpiredObjectDeleteMarker", true).close();
+        if (expiration.days() > 0)
+            xml.open("Expiration").text("Days", expiration.days()).close();
+        expiration
+                .date()
+                .ifPresent(date ->
+                        xml.open("Expiration").text("Date", date.toString()).close());
+        if (expiration.removesMarkers())
+            xml.open("Expiration").text("ExpiredObjectDeleteMarker", true).close();
     }
 
     private static void write(XmlWriter xml, Filter filter) {
-        int parts = filter.tags().size() + (filter.moreThan() >= 0 ? 1 : 0) + (filter.lessThan() < Long.MAX_VALUE ? 1 : 0);
+        int parts =
+                filter.tags().size() + (filter.moreThan() >= 0 ? 1 : 0) + (filter.lessThan() < Long.MAX_VALUE ? 1 : 0);
         boolean isGroup = parts > 1 || (parts == 1 && !filter.prefix().isEmpty());
         if (isGroup) xml.open("And");
         if (!filter.prefix().isEmpty() || parts == 0) xml.text("Prefix", filter.prefix());
-        new TreeMap<>(filter.tags()).forEach((key, value) -> xml.open("Tag").text("Key", key).text("Value", value).close());
+        new TreeMap<>(filter.tags())
+                .forEach((key, value) ->
+                        xml.open("Tag").text("Key", key).text("Value", value).close());
         if (filter.moreThan() >= 0) xml.text("ObjectSizeGreaterThan", filter.moreThan());
         if (filter.lessThan() < Long.MAX_VALUE) xml.text("ObjectSizeLessThan", filter.lessThan());
         if (isGroup) xml.close();

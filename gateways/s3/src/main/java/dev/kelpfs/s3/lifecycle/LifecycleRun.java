@@ -26,6 +26,7 @@ public final class LifecycleRun {
     private static final Logger LOG = LoggerFactory.getLogger(LifecycleRun.class);
     /** The length of a day, unless it is shortened for testing. */
     public static final Duration DAY = Duration.ofDays(1);
+
     private static final int RUNS_PER_DAY = 24;
 
     private final ObjectTree objects;
@@ -49,10 +50,18 @@ public final class LifecycleRun {
      * @param day the length of a day for the rules
      */
     public static PeriodicTask start(ObjectTree objects, InstantSource clock, Ticker ticker, Duration day) {
-        if (!day.equals(DAY)) LOG.warn("-s3.lifecycleDay shortens a day to {} s; objects will expire sooner than their rules specify", day.toSeconds());
+        if (!day.equals(DAY))
+            LOG.warn(
+                    "-s3.lifecycleDay shortens a day to {} s; objects will expire sooner than their rules specify",
+                    day.toSeconds());
         LifecycleRun run = new LifecycleRun(objects, day);
-        return new PeriodicTask("applying lifecycle rules", Thread.ofVirtual().name("kelp-s3-lifecycle").factory(), ticker,
-                Duration.ofNanos(day.toNanos() / RUNS_PER_DAY), () -> run.runAll(clock.instant())).start();
+        return new PeriodicTask(
+                        "applying lifecycle rules",
+                        Thread.ofVirtual().name("kelp-s3-lifecycle").factory(),
+                        ticker,
+                        Duration.ofNanos(day.toNanos() / RUNS_PER_DAY),
+                        () -> run.runAll(clock.instant()))
+                .start();
     }
 
     /** Processes all buckets once. A bucket that fails is logged and retried on the next run. */
@@ -70,11 +79,16 @@ public final class LifecycleRun {
         for (Entry bucket : buckets) {
             if (Thread.currentThread().isInterrupted()) return;
             try {
-                List<LifecycleRule> rules = LifecycleRules.ofStored(bucket.getExtendedOrThrow(LifecycleHandlers.ATTRIBUTE).toByteArray());
-                origin.during(() -> run(bucket.getName(), rules.stream().map(rule -> rule.withDay(day)).toList(), now));
+                List<LifecycleRule> rules = LifecycleRules.ofStored(
+                        bucket.getExtendedOrThrow(LifecycleHandlers.ATTRIBUTE).toByteArray());
+                origin.during(() -> run(
+                        bucket.getName(),
+                        rules.stream().map(rule -> rule.withDay(day)).toList(),
+                        now));
             } catch (IOException | RuntimeException failed) {
                 // One bad entry must not abort the run for all buckets.
-                LOG.error("failed to apply the lifecycle rules of bucket {}: {}", bucket.getName(), failed.getMessage());
+                LOG.error(
+                        "failed to apply the lifecycle rules of bucket {}: {}", bucket.getName(), failed.getMessage());
             }
         }
     }
@@ -84,9 +98,14 @@ public final class LifecycleRun {
         long[] count = new long[2];
         KeyExpiry expiry = new KeyExpiry(objects, bucket, rules, now);
         new BucketWalk(objects).forEach(bucket, (key, versions) -> count[0] += expiry.apply(key, versions));
-        count[1] = uploads.deleteIf(bucket, (key, initiated) -> rules.stream().anyMatch(rule -> rule.aborts(key, initiated, now)));
+        count[1] = uploads.deleteIf(
+                bucket, (key, initiated) -> rules.stream().anyMatch(rule -> rule.aborts(key, initiated, now)));
         if (count[0] + count[1] > 0) {
-            LOG.info("lifecycle rules of bucket {} deleted {} versions and {} incomplete uploads", bucket, count[0], count[1]);
+            LOG.info(
+                    "lifecycle rules of bucket {} deleted {} versions and {} incomplete uploads",
+                    bucket,
+                    count[0],
+                    count[1]);
         }
         return count[0] + count[1];
     }

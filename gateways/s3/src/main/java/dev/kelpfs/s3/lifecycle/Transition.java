@@ -19,6 +19,7 @@ record Transition(String storageClass, boolean isNoncurrent, long days, Optional
     /** Storage classes from hottest to coldest. Objects only transition in this direction. */
     private static final List<String> ORDER = List.of(
             "STANDARD", "STANDARD_IA", "INTELLIGENT_TIERING", "ONEZONE_IA", "GLACIER_IR", "GLACIER", "DEEP_ARCHIVE");
+
     private static final long MIN_BYTES = 128 << 10;
 
     /** Returns whether objects can transition to a storage class. */
@@ -40,7 +41,8 @@ record Transition(String storageClass, boolean isNoncurrent, long days, Optional
      */
     boolean isDue(boolean isLatest, Instant since, long newer, Instant now, Duration day) {
         if (isLatest == isNoncurrent || newer < kept) return false;
-        return date.map(begin -> !now.isBefore(begin)).orElseGet(() -> !now.isBefore(LifecycleRule.end(since, days, day)));
+        return date.map(begin -> !now.isBefore(begin))
+                .orElseGet(() -> !now.isBefore(LifecycleRule.end(since, days, day)));
     }
 
     /**

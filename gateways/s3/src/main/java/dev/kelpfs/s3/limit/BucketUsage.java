@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class BucketUsage {
     /** Content that still has no entry after this long never will: the write failed with an unknown outcome. */
     private static final long RESERVATION_TIMEOUT_NANOS = 600L * 1_000_000_000;
+
     private static final long NANOS_PER_DAY = 86_400L * 1_000_000_000;
 
     private final FileTree files;
@@ -60,6 +61,7 @@ final class BucketUsage {
         private long bytes;
         /** The size of the object being replaced, whose space will be freed. */
         private long replaced;
+
         private volatile long storedNanos;
 
         private Reservation(CountedBucket bucket, long quota, long replaced) {
@@ -85,7 +87,9 @@ final class BucketUsage {
         private void requireSpace(long additional) {
             long free = quota - bucket.stored - bucket.reserved + replaced;
             if (additional <= free) return;
-            throw S3Error.ACCESS_DENIED.failure("bucket quota of " + quota + " bytes exceeded (" + Math.max(0, free + bytes) + " bytes free); delete objects or raise the quota with s3.bucket.quota");
+            throw S3Error.ACCESS_DENIED.failure(
+                    "bucket quota of " + quota + " bytes exceeded (" + Math.max(0, free + bytes)
+                            + " bytes free); delete objects or raise the quota with s3.bucket.quota");
         }
 
         void release() {
@@ -137,7 +141,8 @@ final class BucketUsage {
      * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if there is no longer enough space
      */
     void requireSpace(List<FileChunk> chunks, Replaced replaced) throws IOException {
-        Reservation reservation = open.isEmpty() ? null : first(chunks).map(open::get).orElse(null);
+        Reservation reservation =
+                open.isEmpty() ? null : first(chunks).map(open::get).orElse(null);
         if (reservation == null) return;
         long bytes = replaced.bytes();
         synchronized (this) {

@@ -26,6 +26,7 @@ import java.util.Optional;
 public final class QuotaFileTree extends ForwardingFileTree {
     /** The directory of multipart uploads. Source: docs/protocol/s3.md, Multipart uploads. */
     private static final String UPLOADS = ".uploads";
+
     private static final String KEY = "key";
 
     private final BucketUsage usage;
@@ -37,24 +38,35 @@ public final class QuotaFileTree extends ForwardingFileTree {
 
     @Override
     public <P, T> T write(
-            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
-            ContentCommit.Step<P, T, IOException> step) throws IOException {
+            EntryPath path,
+            InputStream content,
+            WriteSpec terms,
+            ContentCommit.Preparation<P> preparation,
+            ContentCommit.Step<P, T, IOException> step)
+            throws IOException {
         Optional<EntryPath> bucket = BucketUsage.bucket(buckets(), path);
         Optional<Entry> settings = bucket.isEmpty() ? Optional.empty() : find(bucket.get());
         long quota = settings.map(Entry::getQuota).orElse(0L);
         // A negative quota means that it is disabled.
         if (quota <= 0) return super.write(path, content, terms, preparation, step);
-        BucketUsage.Reservation reservation = usage.reserve(bucket.get(), quota, replacedBytes(bucket.get(), settings.get(), path));
+        BucketUsage.Reservation reservation =
+                usage.reserve(bucket.get(), quota, replacedBytes(bucket.get(), settings.get(), path));
         List<FileChunk> stored = new ArrayList<>();
         try {
             reservation.grow(Math.max(0, terms.expectedBytes()));
-            return super.write(path, new ReservingStream(content, reservation), terms, written -> {
-                stored.addAll(written.chunks());
-                usage.stored(written.chunks(), reservation);
-                return preparation.prepare(written);
-            }, step);
+            return super.write(
+                    path,
+                    new ReservingStream(content, reservation),
+                    terms,
+                    written -> {
+                        stored.addAll(written.chunks());
+                        usage.stored(written.chunks(), reservation);
+                        return preparation.prepare(written);
+                    },
+                    step);
         } catch (IOException | RuntimeException failed) {
-            boolean isDiscarded = stored.isEmpty() || (failed instanceof Rejection rejection && rejection.changedNothing());
+            boolean isDiscarded =
+                    stored.isEmpty() || (failed instanceof Rejection rejection && rejection.changedNothing());
             // If the outcome is unknown, keep the reservation: the entry may be counted already, or soon.
             if (isDiscarded && !stored.isEmpty()) usage.settled(stored);
             if (isDiscarded) reservation.release();
@@ -65,13 +77,19 @@ public final class QuotaFileTree extends ForwardingFileTree {
     /** Returns the size of the object that a write will replace, or 0 in a versioned bucket, which keeps it. */
     private long replacedBytes(EntryPath bucket, Entry settings, EntryPath path) throws IOException {
         if (Versioning.of(settings) == Versioning.ENABLED) return 0;
-        return find(object(bucket, path)).filter(entry -> !EntryMode.isDirectory(entry)).map(BucketUsage::size).orElse(0L);
+        return find(object(bucket, path))
+                .filter(entry -> !EntryMode.isDirectory(entry))
+                .map(BucketUsage::size)
+                .orElse(0L);
     }
 
     /** Returns the path of the object being written. For a part, the key is an attribute of the upload's directory. */
     private EntryPath object(EntryPath bucket, EntryPath path) throws IOException {
         if (!path.isBelow(bucket.child(UPLOADS))) return path;
-        String key = find(path.parent()).map(upload -> upload.getExtendedOrDefault(KEY, ByteString.EMPTY).toStringUtf8()).orElse("");
+        String key = find(path.parent())
+                .map(upload ->
+                        upload.getExtendedOrDefault(KEY, ByteString.EMPTY).toStringUtf8())
+                .orElse("");
         return key.isEmpty() ? path : EntryPath.parse(bucket + "/" + key);
     }
 
@@ -136,7 +154,9 @@ public final class QuotaFileTree extends ForwardingFileTree {
 
         @Override
         public void put(EntryPath path, Entry entry) throws IOException {
-            usage.requireSpace(entry.getChunksList(), () -> changes.find(path).map(BucketUsage::size).orElse(0L));
+            usage.requireSpace(
+                    entry.getChunksList(),
+                    () -> changes.find(path).map(BucketUsage::size).orElse(0L));
             changes.put(path, entry);
             written.add(entry);
         }

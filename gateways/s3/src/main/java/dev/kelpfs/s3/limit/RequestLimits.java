@@ -4,11 +4,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.ActionKind;
 import dev.kelpfs.s3.protocol.S3Error;
-import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.s3.S3CircuitBreakerConfig;
 import dev.kelpfs.wire.s3.S3CircuitBreakerOptions;
@@ -34,6 +34,7 @@ public final class RequestLimits {
     private final FileTree files;
     /** In-flight requests or bytes, by limit name. */
     private final Map<String, AtomicLong> running = new ConcurrentHashMap<>();
+
     private final Map<Request, List<Permit>> permits = new ConcurrentHashMap<>();
     private volatile S3CircuitBreakerConfig limits = S3CircuitBreakerConfig.getDefaultInstance();
 
@@ -63,9 +64,12 @@ public final class RequestLimits {
         Optional<Entry> file = files.find(FILE);
         S3CircuitBreakerConfig.Builder read = S3CircuitBreakerConfig.newBuilder();
         if (file.isPresent()) {
-            long size = Math.max(EntryContent.size(file.get()), file.get().getContent().size());
+            long size = Math.max(
+                    EntryContent.size(file.get()), file.get().getContent().size());
             try (var content = StoredContent.open(files, file.get(), 0, size)) {
-                JsonFormat.parser().ignoringUnknownFields().merge(new String(content.readAllBytes(), StandardCharsets.UTF_8), read);
+                JsonFormat.parser()
+                        .ignoringUnknownFields()
+                        .merge(new String(content.readAllBytes(), StandardCharsets.UTF_8), read);
             } catch (InvalidProtocolBufferException invalid) {
                 throw new IOException("invalid limits: " + invalid.getMessage(), invalid);
             }
@@ -83,23 +87,27 @@ public final class RequestLimits {
         if (!now.getGlobal().getEnabled()) return;
         List<Permit> acquired = new ArrayList<>(2);
         permits.put(request, acquired);
-        S3CircuitBreakerOptions bucketLimits = now.getBucketsOrDefault(bucket, S3CircuitBreakerOptions.getDefaultInstance());
+        S3CircuitBreakerOptions bucketLimits =
+                now.getBucketsOrDefault(bucket, S3CircuitBreakerOptions.getDefaultInstance());
         if (bucketLimits.getEnabled()) acquire(request, acquired, bucketLimits, action, bucket + "/");
         acquire(request, acquired, now.getGlobal(), action, "");
     }
 
-    private void acquire(Request request, List<Permit> acquired, S3CircuitBreakerOptions options, ActionKind action, String scope) {
+    private void acquire(
+            Request request, List<Permit> acquired, S3CircuitBreakerOptions options, ActionKind action, String scope) {
         acquire(acquired, options, action.text() + ":Count", scope, 1);
         acquire(acquired, options, action.text() + ":MB", scope, Math.max(0, request.contentLength()));
     }
 
-    private void acquire(List<Permit> acquired, S3CircuitBreakerOptions options, String name, String scope, long amount) {
+    private void acquire(
+            List<Permit> acquired, S3CircuitBreakerOptions options, String name, String scope, long amount) {
         long limit = options.getActionsOrDefault(name, 0);
         if (limit <= 0) return;
         AtomicLong counter = running.computeIfAbsent(scope + name, _ -> new AtomicLong());
         acquired.add(new Permit(counter, amount));
         if (counter.addAndGet(amount) <= limit) return;
-        throw S3Error.SLOW_DOWN.failure("Please reduce your request rate: the limit for " + scope + name + " is " + limit);
+        throw S3Error.SLOW_DOWN.failure(
+                "Please reduce your request rate: the limit for " + scope + name + " is " + limit);
     }
 
     /** Stops counting a request once its response has been sent. */

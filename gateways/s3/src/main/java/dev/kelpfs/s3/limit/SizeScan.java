@@ -1,10 +1,10 @@
 package dev.kelpfs.s3.limit;
 
+import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.entry.EntryMode;
-import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -42,11 +42,13 @@ public final class BucketWalk {
                 if (!key.equals(after)) page.add(new Found(key, object, versions));
                 return page.size() < PAGE_SIZE;
             };
-            boolean isEnd = new KeyWalk(objects.files(), objects.hasVersions(bucket), () -> PAGE_SIZE + 1 - page.size(), collector)
+            boolean isEnd = new KeyWalk(
+                            objects.files(), objects.hasVersions(bucket), () -> PAGE_SIZE + 1 - page.size(), collector)
                     .visit(objects.bucket(bucket), last);
             for (Found each : page) {
                 ObjectAddress address = new ObjectAddress(bucket, each.key);
-                visitor.visit(each.key, versions -> objects.versions(address, each.object, each.versions, "", versions));
+                visitor.visit(
+                        each.key, versions -> objects.versions(address, each.object, each.versions, "", versions));
             }
             if (isEnd) return;
             last = page.getLast().key;

@@ -90,6 +90,7 @@ final class KeyWalk {
         private final EntryPath directory;
         /** Prefix of all keys in this directory; ends with a slash unless it is empty. */
         private final String start;
+
         private final PriorityQueue<Folder> pending =
                 new PriorityQueue<>(Comparator.comparing(folder -> folder.name + "/", NameOrder.BY_BYTES));
 
@@ -102,7 +103,8 @@ final class KeyWalk {
             int slash = from.indexOf('/');
             String name = slash < 0 ? from : from.substring(0, slash);
             addEarlier(name);
-            if (slash >= 0) folder(name).ifPresent(entry -> pending.add(new Folder(name, entry, from.substring(slash + 1))));
+            if (slash >= 0)
+                folder(name).ifPresent(entry -> pending.add(new Folder(name, entry, from.substring(slash + 1))));
             String first = slash >= 0 ? name + AFTER_SLASH : name;
             VersionedNames names = new VersionedNames(first);
             boolean[] shouldContinue = {true};
@@ -124,7 +126,8 @@ final class KeyWalk {
         }
 
         private Optional<Entry> folder(String name) throws IOException {
-            boolean isValid = !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length <= EntryPath.MAX_NAME_BYTES;
+            boolean isValid =
+                    !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length <= EntryPath.MAX_NAME_BYTES;
             return isValid ? files.find(directory.child(name)).filter(EntryMode::isDirectory) : Optional.empty();
         }
 
@@ -140,7 +143,8 @@ final class KeyWalk {
                 boolean shouldContinue;
                 if (name.endsWith(VersionFolder.SUFFIX)) {
                     String key = name.substring(0, name.length() - VersionFolder.SUFFIX.length());
-                    shouldContinue = key.isEmpty() || !names.isNew(key) || emit(key, Optional.empty(), Optional.of(entry));
+                    shouldContinue =
+                            key.isEmpty() || !names.isNew(key) || emit(key, Optional.empty(), Optional.of(entry));
                 } else {
                     shouldContinue = emitObject(entry, folder(name + VersionFolder.SUFFIX));
                 }

@@ -35,11 +35,14 @@ public final class ListingHandlers {
         int maxKeys = Numbers.limit(call.parameters(), "max-keys", MAX_KEYS);
         ListingPage page = page(call, marker, maxKeys);
         XmlWriter xml = XmlWriter.document("ListBucketResult")
-                .text("Name", call.bucket()).text("Prefix", encoding.write(call.parameter("prefix"))).text("Marker", encoding.write(marker))
+                .text("Name", call.bucket())
+                .text("Prefix", encoding.write(call.parameter("prefix")))
+                .text("Marker", encoding.write(marker))
                 .text("MaxKeys", maxKeys);
         // Without a delimiter, clients resume after the last key.
         boolean hasDelimiter = !call.parameter("delimiter").isEmpty();
-        if (page.isTruncated() && hasDelimiter) xml.text("NextMarker", encoding.write(page.items().getLast().name()));
+        if (page.isTruncated() && hasDelimiter)
+            xml.text("NextMarker", encoding.write(page.items().getLast().name()));
         return finish(call, xml, page, encoding, true);
     }
 
@@ -51,17 +54,23 @@ public final class ListingHandlers {
         int maxKeys = Numbers.limit(call.parameters(), "max-keys", MAX_KEYS);
         ListingPage page = page(call, token.isEmpty() ? startAfter : ContinuationToken.lastName(token), maxKeys);
         XmlWriter xml = XmlWriter.document("ListBucketResult")
-                .text("Name", call.bucket()).text("Prefix", encoding.write(call.parameter("prefix"))).text("MaxKeys", maxKeys)
+                .text("Name", call.bucket())
+                .text("Prefix", encoding.write(call.parameter("prefix")))
+                .text("MaxKeys", maxKeys)
                 .text("KeyCount", page.items().size());
         if (!startAfter.isEmpty()) xml.text("StartAfter", encoding.write(startAfter));
         if (call.parameters().has("continuation-token")) xml.text("ContinuationToken", token);
-        if (page.isTruncated()) xml.text("NextContinuationToken", ContinuationToken.of(page.items().getLast().name()));
+        if (page.isTruncated())
+            xml.text(
+                    "NextContinuationToken",
+                    ContinuationToken.of(page.items().getLast().name()));
         return finish(call, xml, page, encoding, call.parameter("fetch-owner").equalsIgnoreCase("true"));
     }
 
     private ListingPage page(S3Call call, String after, int maxKeys) throws IOException {
         objects.requireBucket(call.bucket());
-        if (call.parameter("allow-unordered").equals("true") && !call.parameter("delimiter").isEmpty()) {
+        if (call.parameter("allow-unordered").equals("true")
+                && !call.parameter("delimiter").isEmpty()) {
             throw S3Error.INVALID_ARGUMENT.failure("allow-unordered cannot be combined with a delimiter");
         }
         KeyGroups groups = new KeyGroups(call.parameter("prefix"), call.parameter("delimiter"));
@@ -77,16 +86,22 @@ public final class ListingHandlers {
             if (item instanceof Item.Found(StoredObject object)) describe(xml, object, encoding, withOwners);
         }
         for (Item item : page.items()) {
-            if (item instanceof Item.CommonPrefix(String prefix)) xml.open("CommonPrefixes").text("Prefix", encoding.write(prefix)).close();
+            if (item instanceof Item.CommonPrefix(String prefix))
+                xml.open("CommonPrefixes")
+                        .text("Prefix", encoding.write(prefix))
+                        .close();
         }
         return XmlResponses.of(xml);
     }
 
     private void describe(XmlWriter xml, StoredObject object, KeyEncoding encoding, boolean withOwner) {
-        xml.open("Contents").text("Key", encoding.write(object.key())).text("LastModified", XmlResponses.time(object.modified()))
+        xml.open("Contents")
+                .text("Key", encoding.write(object.key()))
+                .text("LastModified", XmlResponses.time(object.modified()))
                 .text("ETag", object.quotedEtag());
         ObjectAttributes.checksum(object.entry().getExtendedMap())
-                .ifPresent(sum -> xml.text("ChecksumAlgorithm", sum.algorithm().name()).text("ChecksumType", sum.type()));
+                .ifPresent(sum ->
+                        xml.text("ChecksumAlgorithm", sum.algorithm().name()).text("ChecksumType", sum.type()));
         xml.text("Size", object.bytes());
         if (withOwner) acls.describe(xml, "Owner", object.owner());
         xml.text("StorageClass", object.storageClass()).close();

@@ -38,10 +38,14 @@ public final class VersionListing {
         }
         int maxKeys = Numbers.limit(call.parameters(), "max-keys", MAX_KEYS);
         KeyGroups groups = new KeyGroups(call.parameter("prefix"), call.parameter("delimiter"));
-        VersionPage page = VersionPage.of(objects, call.bucket(), new VersionPage.Query(groups, keyMarker, versionMarker, maxKeys));
+        VersionPage page = VersionPage.of(
+                objects, call.bucket(), new VersionPage.Query(groups, keyMarker, versionMarker, maxKeys));
         XmlWriter xml = XmlWriter.document("ListVersionsResult")
-                .text("Name", call.bucket()).text("Prefix", encoding.write(groups.prefix())).text("KeyMarker", encoding.write(keyMarker))
-                .text("VersionIdMarker", versionMarker).text("MaxKeys", maxKeys);
+                .text("Name", call.bucket())
+                .text("Prefix", encoding.write(groups.prefix()))
+                .text("KeyMarker", encoding.write(keyMarker))
+                .text("VersionIdMarker", versionMarker)
+                .text("MaxKeys", maxKeys);
         if (page.isTruncated()) {
             Item last = page.items().getLast();
             xml.text("NextKeyMarker", encoding.write(last.name()));
@@ -51,17 +55,23 @@ public final class VersionListing {
         encoding.declare(xml);
         xml.text("IsTruncated", page.isTruncated());
         for (Item item : page.items()) {
-            if (item instanceof Item.Found(StoredObject version, boolean isLatest)) describe(xml, version, isLatest, encoding);
+            if (item instanceof Item.Found(StoredObject version, boolean isLatest))
+                describe(xml, version, isLatest, encoding);
         }
         for (Item item : page.items()) {
-            if (item instanceof Item.CommonPrefix(String prefix)) xml.open("CommonPrefixes").text("Prefix", encoding.write(prefix)).close();
+            if (item instanceof Item.CommonPrefix(String prefix))
+                xml.open("CommonPrefixes")
+                        .text("Prefix", encoding.write(prefix))
+                        .close();
         }
         return XmlResponses.of(xml);
     }
 
     private void describe(XmlWriter xml, StoredObject version, boolean isLatest, KeyEncoding encoding) {
         xml.open(version.isDeleteMarker() ? "DeleteMarker" : "Version")
-                .text("Key", encoding.write(version.key())).text("VersionId", version.versionId()).text("IsLatest", isLatest)
+                .text("Key", encoding.write(version.key()))
+                .text("VersionId", version.versionId())
+                .text("IsLatest", isLatest)
                 .text("LastModified", XmlResponses.time(version.modified()));
         if (!version.isDeleteMarker()) xml.text("ETag", version.quotedEtag()).text("Size", version.bytes());
         acls.describe(xml, "Owner", version.owner());

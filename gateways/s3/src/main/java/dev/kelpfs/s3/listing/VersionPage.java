@@ -60,7 +60,8 @@ record VersionPage(List<Item> items, boolean isTruncated) {
         while (!collector.isDone) {
             String from = collector.from;
             // A common prefix ends the walk; the next walk starts after all keys with that prefix.
-            if (new KeyWalk(objects.files(), isVersioned, collector::wanted, collector::take).visit(objects.bucket(bucket), from)) break;
+            if (new KeyWalk(objects.files(), isVersioned, collector::wanted, collector::take)
+                    .visit(objects.bucket(bucket), from)) break;
         }
         return new VersionPage(collector.items, collector.isTruncated);
     }
@@ -92,8 +93,14 @@ record VersionPage(List<Item> items, boolean isTruncated) {
             String common = wanted.groups.of(key);
             if (common.isEmpty()) {
                 String after = key.equals(wanted.key) ? wanted.version : "";
-                return objects.versions(new ObjectAddress(bucket, key), object, versions, after, (version, isLatest) ->
-                        items.size() == wanted.maxKeys ? stop(true) : items.add(new Item.Found(version, isLatest)));
+                return objects.versions(
+                        new ObjectAddress(bucket, key),
+                        object,
+                        versions,
+                        after,
+                        (version, isLatest) -> items.size() == wanted.maxKeys
+                                ? stop(true)
+                                : items.add(new Item.Found(version, isLatest)));
             }
             if (items.size() == wanted.maxKeys) return stop(true);
             from = KeyGroups.after(common);

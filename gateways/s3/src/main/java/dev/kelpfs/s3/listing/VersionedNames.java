@@ -14,6 +14,7 @@ import java.util.List;
 final class VersionedNames {
     /** The last name passed; initially the name at which the listing starts. */
     private String last;
+
     private boolean hasStarted;
 
     /**

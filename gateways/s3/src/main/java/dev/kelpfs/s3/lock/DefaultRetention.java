@@ -35,7 +35,8 @@ public record DefaultRetention(Mode mode, int days, int years) {
         if (retention.child("Days").isPresent() == retention.child("Years").isPresent()) {
             throw S3Error.MALFORMED_XML.failure("a default retention must have either Days or Years");
         }
-        return Optional.of(new DefaultRetention(mode, period(retention, "Days", MAX_DAYS), period(retention, "Years", MAX_YEARS)));
+        return Optional.of(
+                new DefaultRetention(mode, period(retention, "Days", MAX_DAYS), period(retention, "Years", MAX_YEARS)));
     }
 
     private static int period(XmlElement retention, String name, int max) {
@@ -49,7 +50,8 @@ public record DefaultRetention(Mode mode, int days, int years) {
 
     /** Returns a bucket's default retention, if any. */
     public static Optional<DefaultRetention> of(Entry bucket) {
-        return Mode.of(text(bucket, MODE)).map(mode -> new DefaultRetention(mode, number(bucket, DAYS), number(bucket, YEARS)))
+        return Mode.of(text(bucket, MODE))
+                .map(mode -> new DefaultRetention(mode, number(bucket, DAYS), number(bucket, YEARS)))
                 .filter(each -> each.days > 0 || each.years > 0);
     }
 
@@ -67,8 +69,10 @@ public record DefaultRetention(Mode mode, int days, int years) {
         List.of(MODE, DAYS, YEARS).forEach(bucket::removeExtended);
         if (retention.isEmpty()) return;
         bucket.putExtended(MODE, ByteString.copyFromUtf8(retention.get().mode.name()));
-        if (retention.get().days > 0) bucket.putExtended(DAYS, ByteString.copyFromUtf8(Integer.toString(retention.get().days)));
-        if (retention.get().years > 0) bucket.putExtended(YEARS, ByteString.copyFromUtf8(Integer.toString(retention.get().years)));
+        if (retention.get().days > 0)
+            bucket.putExtended(DAYS, ByteString.copyFromUtf8(Integer.toString(retention.get().days)));
+        if (retention.get().years > 0)
+            bucket.putExtended(YEARS, ByteString.copyFromUtf8(Integer.toString(retention.get().years)));
     }
 
     /** Returns the setting as an {@code ObjectLockConfiguration} document. */
@@ -76,7 +80,9 @@ public record DefaultRetention(Mode mode, int days, int years) {
         XmlWriter xml = XmlWriter.document("ObjectLockConfiguration").text("ObjectLockEnabled", "Enabled");
         setting.ifPresent(each -> {
             xml.open("Rule").open("DefaultRetention").text("Mode", each.mode.name());
-            xml.text(each.days > 0 ? "Days" : "Years", Math.max(each.days, each.years)).close().close();
+            xml.text(each.days > 0 ? "Days" : "Years", Math.max(each.days, each.years))
+                    .close()
+                    .close();
         });
         return xml;
     }
@@ -85,7 +91,8 @@ public record DefaultRetention(Mode mode, int days, int years) {
     public Entry protect(Entry version, Instant created) {
         ObjectLock lock = ObjectLock.of(version);
         if (lock.retention().isPresent()) return version;
-        Instant until = created.atOffset(ZoneOffset.UTC).plusDays(days).plusYears(years).toInstant();
+        Instant until =
+                created.atOffset(ZoneOffset.UTC).plusDays(days).plusYears(years).toInstant();
         return new ObjectLock(Optional.of(new Retention(mode, until)), lock.hold()).putInto(version);
     }
 }

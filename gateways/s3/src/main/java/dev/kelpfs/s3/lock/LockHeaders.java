@@ -25,15 +25,19 @@ public final class LockHeaders {
         Optional<String> mode = Optional.ofNullable(headers.get(MODE));
         Optional<String> until = Optional.ofNullable(headers.get(UNTIL));
         Optional<String> hold = Optional.ofNullable(headers.get(HOLD));
-        if (mode.isEmpty() && until.isEmpty() && hold.isEmpty()) return new ObjectLock(Optional.empty(), Optional.empty());
+        if (mode.isEmpty() && until.isEmpty() && hold.isEmpty())
+            return new ObjectLock(Optional.empty(), Optional.empty());
         requireLock(bucket);
         if (mode.isPresent() != until.isPresent()) {
             throw S3Error.INVALID_ARGUMENT.failure(UNTIL + " and " + MODE + " must both be supplied");
         }
         Optional<Retention> retention = mode.map(name -> new Retention(
-                Retention.Mode.of(name).orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure("Unknown wormMode directive.")),
-                Retention.time(until.orElseThrow()).orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(
-                        UNTIL + " must be a timestamp such as 2030-12-31T00:00:00Z"))).requireFuture(now));
+                        Retention.Mode.of(name)
+                                .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure("Unknown wormMode directive.")),
+                        Retention.time(until.orElseThrow())
+                                .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(
+                                        UNTIL + " must be a timestamp such as 2030-12-31T00:00:00Z")))
+                .requireFuture(now));
         return new ObjectLock(retention, hold.map(LockHeaders::isOn));
     }
 

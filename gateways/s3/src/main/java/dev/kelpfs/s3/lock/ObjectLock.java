@@ -26,7 +26,8 @@ public record ObjectLock(Optional<Retention> retention, Optional<Boolean> hold) 
     public static ObjectLock of(Entry version) {
         if (!version.containsExtended(MODE) && !version.containsExtended(HOLD)) return NONE;
         String until = text(version, UNTIL);
-        Optional<Retention> retention = Retention.Mode.of(text(version, MODE)).filter(mode -> until.matches("[0-9]{1,12}"))
+        Optional<Retention> retention = Retention.Mode.of(text(version, MODE))
+                .filter(mode -> until.matches("[0-9]{1,12}"))
                 .map(mode -> new Retention(mode, Instant.ofEpochSecond(Long.parseLong(until))));
         String hold = text(version, HOLD);
         return new ObjectLock(retention, hold.isEmpty() ? Optional.empty() : Optional.of(hold.equals("ON")));
@@ -52,7 +53,12 @@ public record ObjectLock(Optional<Retention> retention, Optional<Boolean> hold) 
 
     /** Returns the version with its lock attributes replaced by this state. */
     public Entry putInto(Entry version) {
-        return version.toBuilder().removeExtended(MODE).removeExtended(UNTIL).removeExtended(HOLD).putAllExtended(attributes()).build();
+        return version.toBuilder()
+                .removeExtended(MODE)
+                .removeExtended(UNTIL)
+                .removeExtended(HOLD)
+                .putAllExtended(attributes())
+                .build();
     }
 
     /**
@@ -65,7 +71,8 @@ public record ObjectLock(Optional<Retention> retention, Optional<Boolean> hold) 
     }
 
     public boolean isProtected(Instant now, boolean mayBypass) {
-        return hold.orElse(false) || retention.filter(each -> each.protects(now, mayBypass)).isPresent();
+        return hold.orElse(false)
+                || retention.filter(each -> each.protects(now, mayBypass)).isPresent();
     }
 
     /** Returns the response headers that report this lock state. */

@@ -20,7 +20,9 @@ public record Retention(Mode mode, Instant until) {
         COMPLIANCE;
 
         static Optional<Mode> of(String name) {
-            return Arrays.stream(values()).filter(mode -> mode.name().equals(name)).findFirst();
+            return Arrays.stream(values())
+                    .filter(mode -> mode.name().equals(name))
+                    .findFirst();
         }
     }
 
@@ -53,7 +55,9 @@ public record Retention(Mode mode, Instant until) {
     }
 
     public XmlWriter document() {
-        return XmlWriter.document("Retention").text("Mode", mode.name()).text("RetainUntilDate", XmlResponses.time(until));
+        return XmlWriter.document("Retention")
+                .text("Mode", mode.name())
+                .text("RetainUntilDate", XmlResponses.time(until));
     }
 
     /**
@@ -64,7 +68,8 @@ public record Retention(Mode mode, Instant until) {
      * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied
      */
     public void requireChange(Optional<Retention> next, Instant now, boolean mayBypass) {
-        boolean isExtension = next.filter(each -> each.mode == mode && !each.until.isBefore(until)).isPresent();
+        boolean isExtension = next.filter(each -> each.mode == mode && !each.until.isBefore(until))
+                .isPresent();
         if (!isExtension && protects(now, mayBypass)) throw ObjectLock.denied();
     }
 

@@ -21,10 +21,12 @@ import java.util.regex.Pattern;
  */
 public final class AccessRecord {
     private static final String NONE = "-";
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("'['dd/MMM/uuuu:HH:mm:ss Z']'", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
+                    "'['dd/MMM/uuuu:HH:mm:ss Z']'", Locale.ENGLISH)
+            .withZone(ZoneOffset.UTC);
     /** Query parameters to redact, so that log readers cannot replay presigned URLs. */
-    private static final Pattern SECRETS = Pattern.compile("(?i)([?&](?:X-Amz-Signature|X-Amz-Security-Token|Signature)=)[^&]*");
+    private static final Pattern SECRETS =
+            Pattern.compile("(?i)([?&](?:X-Amz-Signature|X-Amz-Security-Token|Signature)=)[^&]*");
 
     private final RequestContext exchange;
     private final Entry bucket;
@@ -43,7 +45,8 @@ public final class AccessRecord {
         private static final ResponseSummary UNKNOWN = new ResponseSummary(-1, "", "");
     }
 
-    private AccessRecord(RequestContext exchange, Entry bucket, Outcome outcome, long handledNanos, ResponseSummary response) {
+    private AccessRecord(
+            RequestContext exchange, Entry bucket, Outcome outcome, long handledNanos, ResponseSummary response) {
         this.exchange = exchange;
         this.bucket = bucket;
         this.outcome = outcome;
@@ -89,28 +92,86 @@ public final class AccessRecord {
         String key = exchange.address.map(address -> address.key()).orElse("");
         boolean isHead = request.method().equals(HttpMethod.HEAD);
         StringBuilder lines = new StringBuilder();
-        append(lines, owner, begin, operation(), key,
-                quoted(request.method() + " " + SECRETS.matcher(request.rawTarget()).replaceAll("$1REDACTED") + " HTTP/1.1"),
-                Integer.toString(outcome.status()), word(outcome.errorCode()), number(isHead ? 0 : response.bytes), number(objectBytes()),
-                millis(nanos), millis(handledNanos), response.version);
+        append(
+                lines,
+                owner,
+                begin,
+                operation(),
+                key,
+                quoted(request.method() + " "
+                        + SECRETS.matcher(request.rawTarget()).replaceAll("$1REDACTED") + " HTTP/1.1"),
+                Integer.toString(outcome.status()),
+                word(outcome.errorCode()),
+                number(isHead ? 0 : response.bytes),
+                number(objectBytes()),
+                millis(nanos),
+                millis(handledNanos),
+                response.version);
         for (String deleted : exchange.deletions) {
-            append(lines, owner, begin, "BATCH.DELETE.OBJECT", deleted, quoted(""), "204", NONE, NONE, NONE, NONE, NONE, "");
+            append(
+                    lines,
+                    owner,
+                    begin,
+                    "BATCH.DELETE.OBJECT",
+                    deleted,
+                    quoted(""),
+                    "204",
+                    NONE,
+                    NONE,
+                    NONE,
+                    NONE,
+                    NONE,
+                    "");
         }
         return lines.toString();
     }
 
     private void append(
-            StringBuilder lines, String owner, Instant begin, String operation, String key, String uri, String status, String error,
-            String sent, String objectBytes, String total, String turnAround, String version) {
+            StringBuilder lines,
+            String owner,
+            Instant begin,
+            String operation,
+            String key,
+            String uri,
+            String status,
+            String error,
+            String sent,
+            String objectBytes,
+            String total,
+            String turnAround,
+            String version) {
         String signature = exchange.signatureVersion();
         boolean isSigned = signature.startsWith("SigV");
         String authType = exchange.request.headers().contains("authorization") ? "AuthHeader" : "QueryString";
-        lines.append(String.join(" ",
-                word(owner), word(exchange.bucket()), TIME.format(begin), word(exchange.remoteAddress()),
-                exchange.requesterArn().map(AccessRecord::word).orElse(NONE), exchange.id,
-                operation, key.isEmpty() ? NONE : UriEncoding.encode(key, true), uri, status, error, sent, objectBytes, total, turnAround,
-                quoted(header("referer")), quoted(header("user-agent")), word(version), NONE, isSigned ? signature : NONE, NONE,
-                isSigned ? authType : NONE, word(header("host")), NONE, NONE, NONE)).append('\n');
+        lines.append(String.join(
+                        " ",
+                        word(owner),
+                        word(exchange.bucket()),
+                        TIME.format(begin),
+                        word(exchange.remoteAddress()),
+                        exchange.requesterArn().map(AccessRecord::word).orElse(NONE),
+                        exchange.id,
+                        operation,
+                        key.isEmpty() ? NONE : UriEncoding.encode(key, true),
+                        uri,
+                        status,
+                        error,
+                        sent,
+                        objectBytes,
+                        total,
+                        turnAround,
+                        quoted(header("referer")),
+                        quoted(header("user-agent")),
+                        word(version),
+                        NONE,
+                        isSigned ? signature : NONE,
+                        NONE,
+                        isSigned ? authType : NONE,
+                        word(header("host")),
+                        NONE,
+                        NONE,
+                        NONE))
+                .append('\n');
     }
 
     private String header(String name) {
@@ -121,8 +182,10 @@ public final class AccessRecord {
     private long objectBytes() {
         if (!outcome.errorCode().isEmpty()) return -1;
         return switch (exchange.operation.orElse(S3Operation.LIST_OBJECTS)) {
-            case GET_OBJECT -> response.range.isEmpty()
-                    ? response.bytes : Long.parseLong(response.range.substring(response.range.indexOf('/') + 1));
+            case GET_OBJECT ->
+                response.range.isEmpty()
+                        ? response.bytes
+                        : Long.parseLong(response.range.substring(response.range.indexOf('/') + 1));
             case PUT_OBJECT, UPLOAD_PART -> {
                 String decoded = header("x-amz-decoded-content-length");
                 yield decoded.matches("[0-9]{1,18}") ? Long.parseLong(decoded) : exchange.request.contentLength();
@@ -133,25 +196,28 @@ public final class AccessRecord {
 
     private String operation() {
         String method = exchange.request.method().name();
-        return exchange.operation.map(known -> switch (known) {
-            case LIST_OBJECTS, LIST_OBJECTS_V2 -> "REST.GET.BUCKET";
-            case LIST_OBJECT_VERSIONS -> "REST.GET.BUCKETVERSIONS";
-            case LIST_MULTIPART_UPLOADS -> "REST.GET.UPLOADS";
-            case LIST_PARTS -> "REST.GET.UPLOAD";
-            case DELETE_OBJECTS -> "REST.POST.MULTI_OBJECT_DELETE";
-            case COPY_OBJECT -> "REST.COPY.OBJECT";
-            case RENAME_OBJECT -> "REST.RENAME.OBJECT";
-            case CREATE_MULTIPART_UPLOAD -> "REST.POST.UPLOADS";
-            case UPLOAD_PART -> "REST.PUT.PART";
-            case UPLOAD_PART_COPY -> "REST.COPY.PART";
-            case COMPLETE_MULTIPART_UPLOAD -> "REST.POST.UPLOAD";
-            case ABORT_MULTIPART_UPLOAD -> "REST.DELETE.UPLOAD";
-            case GET_OBJECT_ACL, PUT_OBJECT_ACL -> "REST." + method + ".ACL";
-            case GET_BUCKET_POLICY, PUT_BUCKET_POLICY, DELETE_BUCKET_POLICY -> "REST." + method + ".BUCKETPOLICY";
-            case GET_BUCKET_LOGGING, PUT_BUCKET_LOGGING -> "REST." + method + ".LOGGING_STATUS";
-            // For example, GET_BUCKET_VERSIONING or PUT_OBJECT.
-            default -> "REST." + method + "." + known.name().replaceFirst("^[A-Z]+_(BUCKET_)?", "");
-        }).orElse("REST." + method + ".UNKNOWN");
+        return exchange.operation
+                .map(known -> switch (known) {
+                    case LIST_OBJECTS, LIST_OBJECTS_V2 -> "REST.GET.BUCKET";
+                    case LIST_OBJECT_VERSIONS -> "REST.GET.BUCKETVERSIONS";
+                    case LIST_MULTIPART_UPLOADS -> "REST.GET.UPLOADS";
+                    case LIST_PARTS -> "REST.GET.UPLOAD";
+                    case DELETE_OBJECTS -> "REST.POST.MULTI_OBJECT_DELETE";
+                    case COPY_OBJECT -> "REST.COPY.OBJECT";
+                    case RENAME_OBJECT -> "REST.RENAME.OBJECT";
+                    case CREATE_MULTIPART_UPLOAD -> "REST.POST.UPLOADS";
+                    case UPLOAD_PART -> "REST.PUT.PART";
+                    case UPLOAD_PART_COPY -> "REST.COPY.PART";
+                    case COMPLETE_MULTIPART_UPLOAD -> "REST.POST.UPLOAD";
+                    case ABORT_MULTIPART_UPLOAD -> "REST.DELETE.UPLOAD";
+                    case GET_OBJECT_ACL, PUT_OBJECT_ACL -> "REST." + method + ".ACL";
+                    case GET_BUCKET_POLICY, PUT_BUCKET_POLICY, DELETE_BUCKET_POLICY ->
+                        "REST." + method + ".BUCKETPOLICY";
+                    case GET_BUCKET_LOGGING, PUT_BUCKET_LOGGING -> "REST." + method + ".LOGGING_STATUS";
+                    // For example, GET_BUCKET_VERSIONING or PUT_OBJECT.
+                    default -> "REST." + method + "." + known.name().replaceFirst("^[A-Z]+_(BUCKET_)?", "");
+                })
+                .orElse("REST." + method + ".UNKNOWN");
     }
 
     private static String number(long number) {

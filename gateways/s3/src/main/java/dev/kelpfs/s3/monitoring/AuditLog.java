@@ -85,11 +85,19 @@ public final class AuditLog implements AutoCloseable {
         record.put("requester", requester);
         record.put("requester_arn", exchange.requesterArn().orElse("*"));
         record.put("request_id", exchange.id);
-        record.put("operation", exchange.call.orElseGet(() -> "REST." + exchange.request.method().name() + "." + kind(exchange)));
+        record.put(
+                "operation",
+                exchange.call.orElseGet(
+                        () -> "REST." + exchange.request.method().name() + "." + kind(exchange)));
         record.put("key", exchange.address.map(address -> address.key()).orElse(""));
         record.put("error_code", outcome.errorCode());
         record.put("host_id", hostId);
-        record.put("host_header", exchange.request.header("x-forwarded-host").or(() -> exchange.request.header("host")).orElse(""));
+        record.put(
+                "host_header",
+                exchange.request
+                        .header("x-forwarded-host")
+                        .or(() -> exchange.request.header("host"))
+                        .orElse(""));
         record.put("user_agent", exchange.request.header("user-agent").orElse(""));
         record.put("status", (long) outcome.status());
         record.put("signature_version", exchange.signatureVersion());
@@ -119,7 +127,8 @@ public final class AuditLog implements AutoCloseable {
                 batch.clear();
                 isFailing = false;
                 long lost = dropped.getAndSet(0);
-                if (lost > 0) LOG.error("dropped {} audit records because the target was unreachable for too long", lost);
+                if (lost > 0)
+                    LOG.error("dropped {} audit records because the target was unreachable for too long", lost);
             } catch (IOException failed) {
                 if (!isFailing) LOG.error("cannot write the audit log; queueing records: {}", failed.getMessage());
                 isFailing = true;

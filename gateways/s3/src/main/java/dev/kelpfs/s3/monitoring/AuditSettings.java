@@ -29,8 +29,12 @@ public record AuditSettings(String file, String host, int port, String tagPrefix
             throw new IllegalArgumentException("invalid JSON: " + malformed.getMessage(), malformed);
         }
         String network = text(fields, "fluent_network");
-        if (!network.isEmpty() && !network.equals("tcp")) throw new IllegalArgumentException("fluent_network must be tcp, got " + network);
-        int port = (int) fields.getFieldsOrDefault("fluent_port", Value.newBuilder().setNumberValue(FLUENT_PORT).build()).getNumberValue();
+        if (!network.isEmpty() && !network.equals("tcp"))
+            throw new IllegalArgumentException("fluent_network must be tcp, got " + network);
+        int port = (int) fields.getFieldsOrDefault(
+                        "fluent_port",
+                        Value.newBuilder().setNumberValue(FLUENT_PORT).build())
+                .getNumberValue();
         String prefix = text(fields, "tag_prefix");
         AuditSettings settings = new AuditSettings(
                 text(fields, "file"), text(fields, "fluent_host"), port, prefix.isEmpty() ? defaultPrefix : prefix);

@@ -28,7 +28,9 @@ public final class AuditTargets {
      * @param hostId identifies this gateway in the records
      */
     public static AuditLog start(AuditSettings settings, Disk disk, InstantSource clock, String hostId) {
-        AuditLog.Sink sink = settings.file().isEmpty() ? new FluentdSink(settings) : new FileSink(disk, LocalPath.of(settings.file()));
+        AuditLog.Sink sink = settings.file().isEmpty()
+                ? new FluentdSink(settings)
+                : new FileSink(disk, LocalPath.of(settings.file()));
         return AuditLog.start(sink, clock, hostId);
     }
 
@@ -120,7 +122,8 @@ public final class AuditTargets {
                 opened.connect(new InetSocketAddress(settings.host(), settings.port()), TIMEOUT_MILLIS);
             } catch (IOException unreachable) {
                 opened.close();
-                throw new IOException(settings.host() + ":" + settings.port() + ": " + unreachable.getMessage(), unreachable);
+                throw new IOException(
+                        settings.host() + ":" + settings.port() + ": " + unreachable.getMessage(), unreachable);
             }
             socket = opened;
             return opened;

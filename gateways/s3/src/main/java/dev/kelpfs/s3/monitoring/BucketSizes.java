@@ -60,24 +60,43 @@ public final class BucketSizes {
      *
      * @param masters queried in order until one responds
      */
-    public static void register(PrometheusRegistry registry, RpcChannels channels, List<ServerAddress> masters, Ticker ticker) {
+    public static void register(
+            PrometheusRegistry registry, RpcChannels channels, List<ServerAddress> masters, Ticker ticker) {
         BucketSizes sizes = new BucketSizes(() -> fetchTopology(channels, masters), ticker);
-        sizes.register(registry, "size_bytes", "logical bytes stored in the bucket, excluding replication", size -> size.bytes);
-        sizes.register(registry, "physical_size_bytes", "physical bytes on all disks, including replicas and garbage not yet vacuumed",
+        sizes.register(
+                registry,
+                "size_bytes",
+                "logical bytes stored in the bucket, excluding replication",
+                size -> size.bytes);
+        sizes.register(
+                registry,
+                "physical_size_bytes",
+                "physical bytes on all disks, including replicas and garbage not yet vacuumed",
                 size -> size.physicalBytes);
-        sizes.register(registry, "object_count", "number of files on volume servers; a large object counts as several", size -> size.files);
+        sizes.register(
+                registry,
+                "object_count",
+                "number of files on volume servers; a large object counts as several",
+                size -> size.files);
     }
 
     private void register(PrometheusRegistry registry, String name, String help, ToLongFunction<Size> value) {
-        GaugeWithCallback.builder().name(PREFIX + name).help(help).labelNames("bucket")
-                .callback(gauge -> current().forEach((bucket, size) -> gauge.call((double) value.applyAsLong(size), bucket))).register(registry);
+        GaugeWithCallback.builder()
+                .name(PREFIX + name)
+                .help(help)
+                .labelNames("bucket")
+                .callback(gauge ->
+                        current().forEach((bucket, size) -> gauge.call((double) value.applyAsLong(size), bucket)))
+                .register(registry);
     }
 
     private static TopologyInfo fetchTopology(RpcChannels channels, List<ServerAddress> masters) {
         for (ServerAddress master : masters) {
             try {
-                return SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                        .volumeList(VolumeListRequest.getDefaultInstance()).getTopologyInfo();
+                return SeaweedGrpc.newBlockingStub(channels.to(master))
+                        .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                        .volumeList(VolumeListRequest.getDefaultInstance())
+                        .getTopologyInfo();
             } catch (StatusRuntimeException unreachable) {
                 LOG.debug("cannot get bucket sizes from master {}", master, unreachable);
             }
@@ -97,9 +116,13 @@ public final class BucketSizes {
         Map<Integer, VolumeInformationMessage> volumes = new HashMap<>();
         Map<Integer, Long> ecFiles = new HashMap<>();
         Map<Long, Long> dataShards = new HashMap<>();
-        List<DataNodeInfo> nodes = topology.getDataCenterInfosList().stream().flatMap(center -> center.getRackInfosList().stream())
-                .flatMap(rack -> rack.getDataNodeInfosList().stream()).toList();
-        for (DiskInfo disk : nodes.stream().flatMap(node -> node.getDiskInfosMap().values().stream()).toList()) {
+        List<DataNodeInfo> nodes = topology.getDataCenterInfosList().stream()
+                .flatMap(center -> center.getRackInfosList().stream())
+                .flatMap(rack -> rack.getDataNodeInfosList().stream())
+                .toList();
+        for (DiskInfo disk : nodes.stream()
+                .flatMap(node -> node.getDiskInfosMap().values().stream())
+                .toList()) {
             for (VolumeInformationMessage volume : disk.getVolumeInfosList()) {
                 Size size = sizes.computeIfAbsent(volume.getCollection(), unknown -> new Size());
                 size.physicalBytes += volume.getSize();

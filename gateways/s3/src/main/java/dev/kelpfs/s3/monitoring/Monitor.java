@@ -24,6 +24,7 @@ public final class Monitor {
     private static final String PREFIX = "SeaweedFS_s3_";
     /** Methods with their own label. All others share one, because clients could make up arbitrarily many. */
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
+
     private static final String OTHER = "other";
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double FIRST_BUCKET_SECONDS = 0.001;
@@ -36,6 +37,7 @@ public final class Monitor {
     private final Histogram seconds;
     /** In-flight requests, by method. */
     private final Map<String, GaugeDataPoint> running;
+
     private final Counter received;
     private final Counter uploaded;
     private final Counter deleted;
@@ -46,19 +48,35 @@ public final class Monitor {
         this.log = log;
         this.listeners = List.copyOf(listeners);
         requests = counter(registry, "request_total", "number of requests handled", "type", "code", "bucket");
-        received = counter(registry, "bucket_traffic_received_bytes_total", "bytes received in request bodies", "bucket");
+        received =
+                counter(registry, "bucket_traffic_received_bytes_total", "bytes received in request bodies", "bucket");
         uploaded = counter(registry, "uploaded_objects", "number of objects uploaded", "bucket");
         deleted = counter(registry, "deleted_objects", "number of objects deleted", "bucket");
-        seconds = Histogram.builder().name(PREFIX + "request_seconds").help("time from receiving the request headers to sending the response headers")
-                .classicOnly().classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS).withoutExemplars()
-                .labelNames("type", "bucket").register(registry);
-        Gauge all = Gauge.builder().name(PREFIX + "in_flight_requests").help("number of requests in flight").withoutExemplars()
-                .labelNames("type").register(registry);
-        running = Stream.concat(METHODS.stream(), Stream.of(OTHER)).collect(Collectors.toUnmodifiableMap(name -> name, all::labelValues));
+        seconds = Histogram.builder()
+                .name(PREFIX + "request_seconds")
+                .help("time from receiving the request headers to sending the response headers")
+                .classicOnly()
+                .classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS)
+                .withoutExemplars()
+                .labelNames("type", "bucket")
+                .register(registry);
+        Gauge all = Gauge.builder()
+                .name(PREFIX + "in_flight_requests")
+                .help("number of requests in flight")
+                .withoutExemplars()
+                .labelNames("type")
+                .register(registry);
+        running = Stream.concat(METHODS.stream(), Stream.of(OTHER))
+                .collect(Collectors.toUnmodifiableMap(name -> name, all::labelValues));
     }
 
     private static Counter counter(PrometheusRegistry registry, String name, String help, String... labels) {
-        return Counter.builder().name(PREFIX + name).help(help).withoutExemplars().labelNames(labels).register(registry);
+        return Counter.builder()
+                .name(PREFIX + name)
+                .help(help)
+                .withoutExemplars()
+                .labelNames(labels)
+                .register(registry);
     }
 
     /** Handles a request. */
@@ -132,10 +150,11 @@ public final class Monitor {
         Request request = exchange.request;
         if (request.contentLength() > 0) received.labelValues(bucket).inc(request.contentLength());
         switch (exchange.operation.orElse(S3Operation.GET_OBJECT)) {
-            case PUT_OBJECT, COPY_OBJECT, POST_OBJECT, COMPLETE_MULTIPART_UPLOAD -> uploaded.labelValues(bucket).inc();
+            case PUT_OBJECT, COPY_OBJECT, POST_OBJECT, COMPLETE_MULTIPART_UPLOAD ->
+                uploaded.labelValues(bucket).inc();
             case DELETE_OBJECT -> deleted.labelValues(bucket).inc();
             case DELETE_OBJECTS -> deleted.labelValues(bucket).inc(exchange.deletions.size());
-            default -> { }
+            default -> {}
         }
     }
 }

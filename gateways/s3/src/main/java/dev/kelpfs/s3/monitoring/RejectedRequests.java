@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class RejectedRequests implements Monitor.Listener, AutoCloseable {
     /** Contains one JSON file per request, named by its request ID. */
     public static final EntryPath DIRECTORY = EntryPath.parse("/topics/.system/kelp/refused");
+
     private static final Logger LOG = LoggerFactory.getLogger(RejectedRequests.class);
     private static final Duration RETENTION = Duration.ofHours(1);
     private static final int MAX_PER_HOUR = 1000;
@@ -44,6 +45,7 @@ public final class RejectedRequests implements Monitor.Listener, AutoCloseable {
     /** So is the next field. */
     @GuardedBy("this")
     private Instant windowStart = Instant.EPOCH;
+
     @GuardedBy("this")
     private int countInWindow;
 
@@ -60,16 +62,36 @@ public final class RejectedRequests implements Monitor.Listener, AutoCloseable {
 
     @Override
     public void handled(RequestContext exchange, Outcome outcome, long nanos) {
-        if (outcome.errorCode().isEmpty() || exchange.request.isRead() || exchange.bucket().isEmpty()) return;
+        if (outcome.errorCode().isEmpty()
+                || exchange.request.isRead()
+                || exchange.bucket().isEmpty()) return;
         Instant now = clock.instant();
         if (!tryAcquire(now)) return;
-        String reason = outcome.status() == FORBIDDEN && !exchange.denialReason.isEmpty() ? exchange.denialReason : outcome.reason();
-        queue.offer(new RejectedRequest(exchange.id, now, JsonObject.of(json -> json
-                .put("time", now.toString()).put("who", exchange.requester.map(identity -> identity.name()).orElse(""))
-                .put("what", exchange.operation.map(S3Operation::name).orElseGet(() -> exchange.request.method().name()))
-                .put("bucket", exchange.bucket()).put("key", exchange.address.map(address -> address.key()).orElse(""))
-                .put("status", outcome.status()).put("code", outcome.errorCode())
-                .put("reason", reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH))))));
+        String reason = outcome.status() == FORBIDDEN && !exchange.denialReason.isEmpty()
+                ? exchange.denialReason
+                : outcome.reason();
+        queue.offer(new RejectedRequest(
+                exchange.id,
+                now,
+                JsonObject.of(json -> json.put("time", now.toString())
+                        .put(
+                                "who",
+                                exchange.requester
+                                        .map(identity -> identity.name())
+                                        .orElse(""))
+                        .put(
+                                "what",
+                                exchange.operation
+                                        .map(S3Operation::name)
+                                        .orElseGet(
+                                                () -> exchange.request.method().name()))
+                        .put("bucket", exchange.bucket())
+                        .put(
+                                "key",
+                                exchange.address.map(address -> address.key()).orElse(""))
+                        .put("status", outcome.status())
+                        .put("code", outcome.errorCode())
+                        .put("reason", reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH))))));
     }
 
     private synchronized boolean tryAcquire(Instant now) {
@@ -99,8 +121,15 @@ public final class RejectedRequests implements Monitor.Listener, AutoCloseable {
         EntryPath path = DIRECTORY.child(rejection.id);
         ByteString text = ByteString.copyFromUtf8(rejection.text);
         long seconds = rejection.time.getEpochSecond();
-        Entry entry = Entry.newBuilder().setContent(text).setAttributes(FuseAttributes.newBuilder().setFileMode(FILE_MODE)
-                .setMtime(seconds).setCrtime(seconds).setTtlSec((int) RETENTION.toSeconds()).setFileSize(text.size())).build();
+        Entry entry = Entry.newBuilder()
+                .setContent(text)
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(FILE_MODE)
+                        .setMtime(seconds)
+                        .setCrtime(seconds)
+                        .setTtlSec((int) RETENTION.toSeconds())
+                        .setFileSize(text.size()))
+                .build();
         files.change(List.of(path), changes -> {
             changes.put(path, entry);
             return path;

@@ -20,9 +20,11 @@ public final class RequestContext {
     Optional<Identity> requester = Optional.empty();
     /** The action of a non-S3 call, such as {@code iam:CreateUser}. */
     Optional<String> call = Optional.empty();
+
     String rejectionCode = "";
     /** The missing permission and the deciding statement; empty if there is none. */
     String denialReason = "";
+
     private Optional<Entry> settings = Optional.empty();
 
     /**
@@ -75,8 +77,10 @@ public final class RequestContext {
 
     /** Returns the caller's ARN, or empty for an anonymous request. */
     Optional<String> requesterArn() {
-        return requester.map(caller -> caller.principal().isUser() && !caller.account().isSeparate()
-                ? "arn:aws:iam::000000000000:user/" + caller.name() : caller.principal().arn());
+        return requester.map(
+                caller -> caller.principal().isUser() && !caller.account().isSeparate()
+                        ? "arn:aws:iam::000000000000:user/" + caller.name()
+                        : caller.principal().arn());
     }
 
     /**

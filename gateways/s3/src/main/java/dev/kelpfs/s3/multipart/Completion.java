@@ -66,17 +66,26 @@ public final class Completion {
     }
 
     public Response handle(S3Call call) throws IOException {
-        List<XmlElement> requested = XmlElement.parse(call.document(), "CompleteMultipartUpload").children("Part");
+        List<XmlElement> requested =
+                XmlElement.parse(call.document(), "CompleteMultipartUpload").children("Part");
         if (requested.isEmpty() || requested.size() > Part.MAX_NUMBER) {
             throw S3Error.MALFORMED_XML.failure("You must specify at least one part, and at most " + Part.MAX_NUMBER);
         }
         Optional<StoredObject> done = objects.find(call.address()).filter(object -> isResultOf(object, call));
         StoredObject object = done.isPresent() ? done.get() : complete(call, requested);
         XmlWriter xml = XmlWriter.document("CompleteMultipartUploadResult")
-                .text("Location", BucketHosts.url(call.request(), isSecure.test(call.request()), call.request().path()))
-                .text("Bucket", call.bucket()).text("Key", call.key()).text("ETag", object.quotedEtag());
+                .text(
+                        "Location",
+                        BucketHosts.url(
+                                call.request(),
+                                isSecure.test(call.request()),
+                                call.request().path()))
+                .text("Bucket", call.bucket())
+                .text("Key", call.key())
+                .text("ETag", object.quotedEtag());
         ObjectAttributes.checksum(object.entry().getExtendedMap())
-                .ifPresent(sum -> xml.text(sum.algorithm().element(), sum.value()).text("ChecksumType", sum.type()));
+                .ifPresent(
+                        sum -> xml.text(sum.algorithm().element(), sum.value()).text("ChecksumType", sum.type()));
         Response response = object.describeNew(XmlResponses.of(xml));
         EncryptionAttributes.describe(response, object.entry().getExtendedMap());
         return response;
@@ -104,20 +113,23 @@ public final class Completion {
             StoredObject stored = objects.put(changes, call.address(), object.entry());
             Set<Part> used = new HashSet<>(parts);
             for (Part part : all) {
-                if (!used.contains(part)) changes.delete(path.child(part.content().entry().getName()));
+                if (!used.contains(part))
+                    changes.delete(path.child(part.content().entry().getName()));
             }
             changes.deleteKeepingData(path);
             return stored;
         });
     }
 
-    private static List<Part> select(S3Call call, List<Part> all, List<XmlElement> requested, Optional<DeclaredChecksum> declared) {
+    private static List<Part> select(
+            S3Call call, List<Part> all, List<XmlElement> requested, Optional<DeclaredChecksum> declared) {
         boolean needsChecksums = CompletionChecks.needsChecksums(call, requested, declared);
         List<Part> parts = new ArrayList<>();
         int next = 0;
         int last = 0;
         for (XmlElement each : requested) {
-            boolean isPart = each.text("PartNumber").matches("[0-9]{1,9}") && !each.text("ETag").isEmpty();
+            boolean isPart = each.text("PartNumber").matches("[0-9]{1,9}")
+                    && !each.text("ETag").isEmpty();
             if (!isPart) throw S3Error.MALFORMED_XML.failure("each part requires a PartNumber and an ETag");
             int number = (int) Math.min(Integer.MAX_VALUE, Numbers.atLeast(1, "PartNumber", each.text("PartNumber")));
             if (number <= last) throw S3Error.INVALID_PART_ORDER.failure();
@@ -129,16 +141,24 @@ public final class Completion {
                 if (all.get(i).content().etag().equals(etag)) found = all.get(i);
             }
             if (found == null) {
-                throw S3Error.INVALID_PART.failure("part " + number + " with ETag \"" + etag + "\" was not uploaded")
-                        .with("UploadId", call.parameter("uploadId")).with("PartNumber", number).with("ETag", etag);
+                throw S3Error.INVALID_PART
+                        .failure("part " + number + " with ETag \"" + etag + "\" was not uploaded")
+                        .with("UploadId", call.parameter("uploadId"))
+                        .with("PartNumber", number)
+                        .with("ETag", etag);
             }
             CompletionChecks.requirePart(found, each, declared, needsChecksums);
             parts.add(found);
         }
         for (Part part : parts.subList(0, parts.size() - 1)) {
             if (part.content().bytes() >= MIN_PART_BYTES) continue;
-            throw S3Error.ENTITY_TOO_SMALL.failure("every part except the last must be at least " + MIN_PART_BYTES + " bytes; part " + part.number() + " has " + part.content().bytes()).with("ProposedSize", part.content().bytes())
-                    .with("MinSizeAllowed", MIN_PART_BYTES).with("PartNumber", part.number()).with("ETag", part.content().etag());
+            throw S3Error.ENTITY_TOO_SMALL
+                    .failure("every part except the last must be at least " + MIN_PART_BYTES + " bytes; part "
+                            + part.number() + " has " + part.content().bytes())
+                    .with("ProposedSize", part.content().bytes())
+                    .with("MinSizeAllowed", MIN_PART_BYTES)
+                    .with("PartNumber", part.number())
+                    .with("ETag", part.content().etag());
         }
         return parts;
     }
@@ -158,22 +178,35 @@ public final class Completion {
             long start = offset;
             offset += part.content().bytes();
             digests.update(HexFormat.of().parseHex(part.content().etag()));
-            checksums.ifPresent(sums -> sums.add(part.checksum().orElseThrow(), part.content().bytes()));
-            JsonObject boundary = new JsonObject().put("part", part.number()).put("start", firstChunk).put("end", object.getChunksCount())
-                    .put("etag", part.content().quotedEtag()).put("startOffset", start).put("endOffset", offset);
+            checksums.ifPresent(sums ->
+                    sums.add(part.checksum().orElseThrow(), part.content().bytes()));
+            JsonObject boundary = new JsonObject()
+                    .put("part", part.number())
+                    .put("start", firstChunk)
+                    .put("end", object.getChunksCount())
+                    .put("etag", part.content().quotedEtag())
+                    .put("startOffset", start)
+                    .put("endOffset", offset);
             // SeaweedFS ignores this field.
-            if (checksums.isPresent()) boundary.put("checksum", part.checksum().orElseThrow().value());
+            if (checksums.isPresent())
+                boundary.put("checksum", part.checksum().orElseThrow().value());
             boundaries.add(boundary.toString());
         }
         Map<String, ByteString> attributes = new LinkedHashMap<>(upload.getExtendedMap());
         attributes.remove(MultipartUploads.KEY);
-        EncryptionAttributes.join(attributes, parts.stream().map(part -> part.content().entry()).toList());
+        EncryptionAttributes.join(
+                attributes, parts.stream().map(part -> part.content().entry()).toList());
         checksums.ifPresent(sums -> ObjectAttributes.putChecksum(attributes, sums.result()));
-        attributes.put(ObjectAttributes.ETAG, ObjectAttributes.bytes(HexFormat.of().formatHex(digests.digest()) + "-" + parts.size()));
+        attributes.put(
+                ObjectAttributes.ETAG,
+                ObjectAttributes.bytes(HexFormat.of().formatHex(digests.digest()) + "-" + parts.size()));
         attributes.put(UPLOAD_ID, ObjectAttributes.bytes(call.parameter("uploadId")));
         attributes.put(PART_COUNT, ObjectAttributes.bytes(Integer.toString(parts.size())));
         attributes.put(PART_BOUNDARIES, ObjectAttributes.bytes(JsonText.array(boundaries)));
-        return object.setAttributes(ObjectWriter.times(clock.instant()).setMime(upload.getAttributes().getMime()).setFileSize(offset))
-                .putAllExtended(attributes).build();
+        return object.setAttributes(ObjectWriter.times(clock.instant())
+                        .setMime(upload.getAttributes().getMime())
+                        .setFileSize(offset))
+                .putAllExtended(attributes)
+                .build();
     }
 }

@@ -31,7 +31,9 @@ final class CompletionChecks {
     static boolean needsChecksums(S3Call call, List<XmlElement> requested, Optional<DeclaredChecksum> declared) {
         if (declared.isEmpty() || !declared.get().isComposite()) return false;
         ChecksumAlgorithm algorithm = declared.get().algorithm();
-        return !call.header(algorithm.header()).isEmpty() || requested.stream().anyMatch(each -> each.child(algorithm.element()).isPresent());
+        return !call.header(algorithm.header()).isEmpty()
+                || requested.stream()
+                        .anyMatch(each -> each.child(algorithm.element()).isPresent());
     }
 
     /**
@@ -42,26 +44,37 @@ final class CompletionChecks {
      * @throws dev.kelpfs.s3.protocol.S3Exception InvalidPart on a checksum mismatch, or InvalidRequest if one is
      *     missing
      */
-    static void requirePart(Part part, XmlElement requested, Optional<DeclaredChecksum> declared, boolean needsChecksum) {
+    static void requirePart(
+            Part part, XmlElement requested, Optional<DeclaredChecksum> declared, boolean needsChecksum) {
         Optional<ObjectChecksum> stored = part.checksum();
-        if (declared.isPresent() && stored.map(ObjectChecksum::algorithm).filter(declared.get().algorithm()::equals).isEmpty()) {
-            throw S3Error.INVALID_PART.failure("part " + part.number() + " has no " + declared.get().algorithm() + " checksum");
+        if (declared.isPresent()
+                && stored.map(ObjectChecksum::algorithm)
+                        .filter(declared.get().algorithm()::equals)
+                        .isEmpty()) {
+            throw S3Error.INVALID_PART.failure(
+                    "part " + part.number() + " has no " + declared.get().algorithm() + " checksum");
         }
         for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {
             String sent = requested.text(algorithm.element());
             if (sent.isEmpty() && needsChecksum && declared.orElseThrow().algorithm() == algorithm) {
-                throw S3Error.INVALID_REQUEST.failure("The upload was created using a " + algorithm + " checksum. The complete request "
-                        + "must include the checksum for each part. It was missing for part " + part.number() + " in the request.");
+                throw S3Error.INVALID_REQUEST.failure(
+                        "The upload was created using a " + algorithm + " checksum. The complete request "
+                                + "must include the checksum for each part. It was missing for part " + part.number()
+                                + " in the request.");
             }
             if (sent.isEmpty()) continue;
-            String actual = stored.filter(sum -> sum.algorithm() == algorithm).map(ObjectChecksum::value)
+            String actual = stored.filter(sum -> sum.algorithm() == algorithm)
+                    .map(ObjectChecksum::value)
                     .orElseThrow(() -> notStored(part, algorithm));
-            if (!actual.equals(sent)) throw S3Error.INVALID_PART.failure("the checksum of part " + part.number() + " does not match " + sent);
+            if (!actual.equals(sent))
+                throw S3Error.INVALID_PART.failure("the checksum of part " + part.number() + " does not match " + sent);
         }
     }
 
     private static RuntimeException notStored(Part part, ChecksumAlgorithm algorithm) {
-        return S3Error.INVALID_REQUEST.failure("part " + part.number() + " was uploaded without a " + algorithm + " checksum, so the one in the request cannot be verified;" + " specify the algorithm when creating the upload");
+        return S3Error.INVALID_REQUEST.failure("part " + part.number() + " was uploaded without a " + algorithm
+                + " checksum, so the one in the request cannot be verified;"
+                + " specify the algorithm when creating the upload");
     }
 
     /**
@@ -72,22 +85,28 @@ final class CompletionChecks {
     static void requireObject(S3Call call, StoredObject object, List<Part> parts) {
         String size = call.header("x-amz-mp-object-size");
         if (!size.isEmpty() && Numbers.atLeast(0, "x-amz-mp-object-size", size) != object.bytes()) {
-            throw S3Error.INVALID_REQUEST.failure("x-amz-mp-object-size is " + size + ", but the parts total " + object.bytes() + " bytes");
+            throw S3Error.INVALID_REQUEST.failure(
+                    "x-amz-mp-object-size is " + size + ", but the parts total " + object.bytes() + " bytes");
         }
-        Optional<ObjectChecksum> known = ObjectAttributes.checksum(object.entry().getExtendedMap());
+        Optional<ObjectChecksum> known =
+                ObjectAttributes.checksum(object.entry().getExtendedMap());
         String type = call.header(TYPE);
         if (!type.isEmpty() && known.isPresent() && !known.get().type().equals(type)) {
-            throw S3Error.BAD_DIGEST.failure("The upload was created with the checksum type " + known.get().type() + ", not " + type);
+            throw S3Error.BAD_DIGEST.failure("The upload was created with the checksum type "
+                    + known.get().type() + ", not " + type);
         }
         for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {
             String sent = call.header(algorithm.header());
             if (sent.isEmpty()) continue;
             algorithm.requireWellFormed(sent.replaceFirst("-[0-9]+$", ""));
             boolean isComposite = type.equals("COMPOSITE") || sent.contains("-") || !algorithm.isLinear();
-            String actual = known.filter(sum -> sum.algorithm() == algorithm).orElseGet(() -> combine(algorithm, isComposite, parts)).value();
+            String actual = known.filter(sum -> sum.algorithm() == algorithm)
+                    .orElseGet(() -> combine(algorithm, isComposite, parts))
+                    .value();
             // A composite checksum may be sent with or without the part count.
             if (!sent.equals(actual) && !actual.startsWith(sent + "-")) {
-                throw S3Error.BAD_DIGEST.failure("The " + algorithm + " you specified did not match the calculated checksum.");
+                throw S3Error.BAD_DIGEST.failure(
+                        "The " + algorithm + " you specified did not match the calculated checksum.");
             }
         }
     }
@@ -99,7 +118,8 @@ final class CompletionChecks {
     private static ObjectChecksum combine(ChecksumAlgorithm algorithm, boolean isComposite, List<Part> parts) {
         PartChecksums sums = new PartChecksums(algorithm, isComposite);
         for (Part part : parts) {
-            ObjectChecksum stored = part.checksum().filter(sum -> sum.algorithm() == algorithm)
+            ObjectChecksum stored = part.checksum()
+                    .filter(sum -> sum.algorithm() == algorithm)
                     .orElseThrow(() -> notStored(part, algorithm));
             sums.add(stored, part.content().bytes());
         }

@@ -25,12 +25,15 @@ record DeclaredChecksum(ChecksumAlgorithm algorithm, boolean isComposite) {
             throw S3Error.INVALID_REQUEST.failure("x-amz-checksum-type can only be used with x-amz-checksum-algorithm");
         }
         ChecksumAlgorithm algorithm = ChecksumAlgorithm.of(name)
-                .orElseThrow(() -> S3Error.INVALID_REQUEST.failure("Checksum algorithm provided is unsupported: " + name));
+                .orElseThrow(
+                        () -> S3Error.INVALID_REQUEST.failure("Checksum algorithm provided is unsupported: " + name));
         boolean isComposite = switch (type) {
             case "" -> algorithm != ChecksumAlgorithm.CRC64NVME;
             case "COMPOSITE" -> true;
             case "FULL_OBJECT" -> false;
-            default -> throw S3Error.INVALID_REQUEST.failure("x-amz-checksum-type must be COMPOSITE or FULL_OBJECT, got " + type);
+            default ->
+                throw S3Error.INVALID_REQUEST.failure(
+                        "x-amz-checksum-type must be COMPOSITE or FULL_OBJECT, got " + type);
         };
         boolean isSupported = switch (algorithm) {
             case CRC32, CRC32C -> true;
@@ -38,13 +41,15 @@ record DeclaredChecksum(ChecksumAlgorithm algorithm, boolean isComposite) {
             case SHA1, SHA256 -> isComposite;
         };
         if (!isSupported) {
-            throw S3Error.INVALID_REQUEST.failure("The checksum type " + type + " cannot be used with the algorithm " + name);
+            throw S3Error.INVALID_REQUEST.failure(
+                    "The checksum type " + type + " cannot be used with the algorithm " + name);
         }
         return Optional.of(new DeclaredChecksum(algorithm, isComposite));
     }
 
     static Optional<DeclaredChecksum> of(Entry upload) {
-        return ObjectAttributes.checksum(upload.getExtendedMap()).map(sum -> new DeclaredChecksum(sum.algorithm(), sum.isComposite()));
+        return ObjectAttributes.checksum(upload.getExtendedMap())
+                .map(sum -> new DeclaredChecksum(sum.algorithm(), sum.isComposite()));
     }
 
     void putInto(Map<String, ByteString> attributes) {

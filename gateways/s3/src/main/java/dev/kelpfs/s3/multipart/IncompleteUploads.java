@@ -28,7 +28,8 @@ public final class IncompleteUploads {
         EntryPath directory = new MultipartUploads(objects).directory(bucket);
         List<EntryPath> old = new ArrayList<>();
         objects.files().list(directory, NameRange.ALL, upload -> {
-            if (isExpired.test(MultipartUploads.key(upload), initiated(upload))) old.add(directory.child(upload.getName()));
+            if (isExpired.test(MultipartUploads.key(upload), initiated(upload)))
+                old.add(directory.child(upload.getName()));
             return true;
         });
         for (EntryPath upload : old) {

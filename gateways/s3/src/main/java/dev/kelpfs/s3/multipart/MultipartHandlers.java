@@ -36,8 +36,13 @@ public final class MultipartHandlers {
     private final InstantSource clock;
     private final RandomGenerator random;
 
-    public MultipartHandlers(ObjectTree objects, PartWriter parts, UploadAttributes owners, Encryption encryption,
-            InstantSource clock, RandomGenerator random) {
+    public MultipartHandlers(
+            ObjectTree objects,
+            PartWriter parts,
+            UploadAttributes owners,
+            Encryption encryption,
+            InstantSource clock,
+            RandomGenerator random) {
         this.encryption = encryption;
         this.objects = objects;
         this.uploads = new MultipartUploads(objects);
@@ -57,10 +62,13 @@ public final class MultipartHandlers {
         Optional<DeclaredChecksum> checksum = DeclaredChecksum.of(call.request());
         checksum.ifPresent(declared -> declared.putInto(attributes));
         String type = call.header("content-type");
-        Entry upload = Entry.newBuilder().setIsDirectory(true)
-                .setAttributes(ObjectWriter.times(clock.instant()).setFileMode(DIRECTORY_MODE)
+        Entry upload = Entry.newBuilder()
+                .setIsDirectory(true)
+                .setAttributes(ObjectWriter.times(clock.instant())
+                        .setFileMode(DIRECTORY_MODE)
                         .setMime(type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type))
-                .putAllExtended(attributes).build();
+                .putAllExtended(attributes)
+                .build();
         String id = UploadId.next(call.key(), random);
         EntryPath path = uploads.directory(call.bucket()).child(id);
         objects.files().change(List.of(path), changes -> {
@@ -69,10 +77,13 @@ public final class MultipartHandlers {
             return path;
         });
         Response response = XmlResponses.of(XmlWriter.document("InitiateMultipartUploadResult")
-                .text("Bucket", call.bucket()).text("Key", call.key()).text("UploadId", id));
+                .text("Bucket", call.bucket())
+                .text("Key", call.key())
+                .text("UploadId", id));
         EncryptionAttributes.describeNew(response, attributes);
-        checksum.ifPresent(declared -> response
-                .header("x-amz-checksum-algorithm", declared.algorithm().name()).header("x-amz-checksum-type", declared.type()));
+        checksum.ifPresent(declared -> response.header(
+                        "x-amz-checksum-algorithm", declared.algorithm().name())
+                .header("x-amz-checksum-type", declared.type()));
         return response;
     }
 
@@ -80,11 +91,13 @@ public final class MultipartHandlers {
     public Response uploadPart(S3Call call) throws IOException {
         int number = PartWriter.number(call);
         Entry upload = uploads.require(call);
-        UploadBody body = UploadBody.open(call.request(), call.payload(), DeclaredChecksum.of(upload).map(DeclaredChecksum::algorithm));
+        UploadBody body = UploadBody.open(
+                call.request(), call.payload(), DeclaredChecksum.of(upload).map(DeclaredChecksum::algorithm));
         StoredObject part = parts.write(call, number, upload, body, body.expectedBytes(), body::checksum);
         Response response = Response.of(200).header("ETag", part.quotedEtag());
         EncryptionAttributes.describe(response, part.entry().getExtendedMap());
-        body.checksum().ifPresent(sum -> response.header(sum.algorithm().header().toLowerCase(Locale.ROOT), sum.value()));
+        body.checksum()
+                .ifPresent(sum -> response.header(sum.algorithm().header().toLowerCase(Locale.ROOT), sum.value()));
         return response;
     }
 

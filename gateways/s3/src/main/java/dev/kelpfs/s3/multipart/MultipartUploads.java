@@ -1,9 +1,9 @@
 package dev.kelpfs.s3.multipart;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.S3Error;

@@ -29,7 +29,10 @@ record Part(int number, StoredObject content) {
     static Optional<Part> of(Entry entry) {
         String name = entry.getName();
         int end = name.indexOf('_');
-        if (!name.endsWith(SUFFIX) || end < 1 || end > 5 || !name.substring(0, end).chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (!name.endsWith(SUFFIX)
+                || end < 1
+                || end > 5
+                || !name.substring(0, end).chars().allMatch(c -> c >= '0' && c <= '9')) {
             return Optional.empty();
         }
         return Optional.of(new Part(Integer.parseInt(name.substring(0, end)), new StoredObject("", entry)));

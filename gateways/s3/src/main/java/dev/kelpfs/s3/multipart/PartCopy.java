@@ -6,8 +6,8 @@ import dev.kelpfs.s3.body.ChecksumAlgorithm;
 import dev.kelpfs.s3.body.ChecksumStream;
 import dev.kelpfs.s3.encryption.Encryption;
 import dev.kelpfs.s3.encryption.EncryptionAttributes;
-import dev.kelpfs.s3.object.CopySource;
 import dev.kelpfs.s3.object.CopyHandler;
+import dev.kelpfs.s3.object.CopySource;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.operation.S3Call;
@@ -44,20 +44,28 @@ public final class PartCopy {
         String range = call.header("x-amz-copy-source-range");
         if (!range.isEmpty()) {
             Matcher bounds = RANGE.matcher(range);
-            if (!bounds.matches()) throw S3Error.INVALID_ARGUMENT.failure("x-amz-copy-source-range must be bytes=first-last, got " + range);
+            if (!bounds.matches())
+                throw S3Error.INVALID_ARGUMENT.failure(
+                        "x-amz-copy-source-range must be bytes=first-last, got " + range);
             from = Long.parseLong(bounds.group(1));
             long last = Long.parseLong(bounds.group(2));
             if (last < from || last >= source.bytes()) {
-                throw S3Error.INVALID_RANGE.failure("the source has " + source.bytes() + " bytes, so range " + range + " is not satisfiable")
-                        .with("RangeRequested", range).with("ActualObjectSize", source.bytes());
+                throw S3Error.INVALID_RANGE
+                        .failure("the source has " + source.bytes() + " bytes, so range " + range
+                                + " is not satisfiable")
+                        .with("RangeRequested", range)
+                        .with("ActualObjectSize", source.bytes());
             }
             count = last - from + 1;
         }
         Optional<ChecksumAlgorithm> algorithm = DeclaredChecksum.of(upload).map(DeclaredChecksum::algorithm);
-        call.early().allow(head -> EncryptionAttributes.describe(CopySource.describe(head, source), upload.getExtendedMap()));
+        call.early()
+                .allow(head ->
+                        EncryptionAttributes.describe(CopySource.describe(head, source), upload.getExtendedMap()));
         try (ChecksumStream content = new ChecksumStream(plain.open(from, count), algorithm)) {
             StoredObject part = parts.write(call, number, upload, content, count, content::checksum);
-            Response response = XmlResponses.of(CopyHandler.describe(XmlWriter.document("CopyPartResult"), part, content.checksum()));
+            Response response = XmlResponses.of(
+                    CopyHandler.describe(XmlWriter.document("CopyPartResult"), part, content.checksum()));
             EncryptionAttributes.describe(response, part.entry().getExtendedMap());
             return CopySource.describe(response, source);
         }

@@ -46,7 +46,8 @@ public final class PartWriter {
     static int number(S3Call call) {
         long number = Numbers.atLeast(1, "partNumber", call.parameter("partNumber"));
         if (number <= Part.MAX_NUMBER) return (int) number;
-        throw S3Error.INVALID_ARGUMENT.failure("Part number must be an integer between 1 and " + Part.MAX_NUMBER + ", inclusive");
+        throw S3Error.INVALID_ARGUMENT.failure(
+                "Part number must be an integer between 1 and " + Part.MAX_NUMBER + ", inclusive");
     }
 
     Entry upload(S3Call call) throws IOException {
@@ -59,31 +60,48 @@ public final class PartWriter {
      * @param checksum supplies the content's checksum; called after the content has been read
      */
     StoredObject write(
-            S3Call call, int number, Entry upload, InputStream content, long expectedBytes, Supplier<Optional<ObjectChecksum>> checksum)
+            S3Call call,
+            int number,
+            Entry upload,
+            InputStream content,
+            long expectedBytes,
+            Supplier<Optional<ObjectChecksum>> checksum)
             throws IOException {
         FileTree files = objects.files();
         EntryPath path = uploads.path(call).child(Part.fileName(number));
         WriteSpec terms = WriteSpec.of(upload.getAttributes().getMime(), expectedBytes);
         // Use the object's placement, since the object will take over the data.
-        return encryption.forPart(call.request().headers(), upload).write(
-                files, objects.path(call.address()), content, terms, stored -> entry(stored, checksum.get()),
-                part -> files.change(List.of(path), changes -> {
-                    // The upload may have been completed or aborted while the part was in transit. That cannot happen
-                    // during this transaction.
-                    uploads.require(call);
-                    changes.putUnfinished(path, part);
-                    return new StoredObject("", part);
-                }));
+        return encryption
+                .forPart(call.request().headers(), upload)
+                .write(
+                        files,
+                        objects.path(call.address()),
+                        content,
+                        terms,
+                        stored -> entry(stored, checksum.get()),
+                        part -> files.change(List.of(path), changes -> {
+                            // The upload may have been completed or aborted while the part was in transit. That cannot
+                            // happen during this transaction.
+                            uploads.require(call);
+                            changes.putUnfinished(path, part);
+                            return new StoredObject("", part);
+                        }));
     }
 
     private Entry entry(ContentEncryption.Stored stored, Optional<ObjectChecksum> checksum) {
         WrittenContent written = stored.written();
         Map<String, ByteString> attributes = new LinkedHashMap<>(stored.attributes());
-        attributes.put(ObjectAttributes.ETAG, ObjectAttributes.bytes(HexFormat.of().formatHex(written.md5().toByteArray())));
+        attributes.put(
+                ObjectAttributes.ETAG,
+                ObjectAttributes.bytes(HexFormat.of().formatHex(written.md5().toByteArray())));
         checksum.ifPresent(sum -> ObjectAttributes.putChecksum(attributes, sum));
         return Entry.newBuilder()
                 .setAttributes(ObjectWriter.times(clock.instant())
-                        .setFileMode(PART_MODE).setFileSize(written.bytes()).setMd5(written.md5()))
-                .addAllChunks(written.chunks()).putAllExtended(attributes).build();
+                        .setFileMode(PART_MODE)
+                        .setFileSize(written.bytes())
+                        .setMd5(written.md5()))
+                .addAllChunks(written.chunks())
+                .putAllExtended(attributes)
+                .build();
     }
 }

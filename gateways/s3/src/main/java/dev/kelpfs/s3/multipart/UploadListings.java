@@ -48,19 +48,30 @@ public final class UploadListings {
         int limit = Numbers.limit(call.parameters(), "max-parts", MAX_PAGE);
         String marker = call.parameter("part-number-marker");
         long after = marker.isEmpty() ? 0 : Numbers.atLeast(0, "part-number-marker", marker);
-        List<Part> rest = uploads.parts(uploads.path(call)).stream().filter(part -> part.number() > after).toList();
+        List<Part> rest = uploads.parts(uploads.path(call)).stream()
+                .filter(part -> part.number() > after)
+                .toList();
         List<Part> page = rest.subList(0, Math.min(limit, rest.size()));
         XmlWriter xml = XmlWriter.document("ListPartsResult")
-                .text("Bucket", call.bucket()).text("Key", call.key()).text("UploadId", call.parameter("uploadId"))
-                .text("PartNumberMarker", after).text("MaxParts", limit).text("IsTruncated", page.size() < rest.size());
+                .text("Bucket", call.bucket())
+                .text("Key", call.key())
+                .text("UploadId", call.parameter("uploadId"))
+                .text("PartNumberMarker", after)
+                .text("MaxParts", limit)
+                .text("IsTruncated", page.size() < rest.size());
         if (!page.isEmpty()) xml.text("NextPartNumberMarker", page.getLast().number());
         owners(xml, new StoredObject(call.key(), upload).owner());
         xml.text("StorageClass", new StoredObject(call.key(), upload).storageClass());
-        DeclaredChecksum.of(upload).ifPresent(
-                declared -> xml.text("ChecksumAlgorithm", declared.algorithm().name()).text("ChecksumType", declared.type()));
+        DeclaredChecksum.of(upload)
+                .ifPresent(declared -> xml.text(
+                                "ChecksumAlgorithm", declared.algorithm().name())
+                        .text("ChecksumType", declared.type()));
         for (Part part : page) {
-            xml.open("Part").text("PartNumber", part.number()).text("LastModified", XmlResponses.time(part.content().modified()))
-                    .text("ETag", part.content().quotedEtag()).text("Size", part.content().bytes());
+            xml.open("Part")
+                    .text("PartNumber", part.number())
+                    .text("LastModified", XmlResponses.time(part.content().modified()))
+                    .text("ETag", part.content().quotedEtag())
+                    .text("Size", part.content().bytes());
             part.checksum().ifPresent(sum -> xml.text(sum.algorithm().element(), sum.value()));
             xml.close();
         }
@@ -79,13 +90,17 @@ public final class UploadListings {
         boolean isTruncated = found.size() > limit;
         if (isTruncated) found.pollLastEntry();
         XmlWriter xml = XmlWriter.document("ListMultipartUploadsResult")
-                .text("Bucket", call.bucket()).text("KeyMarker", encoding.write(call.parameter("key-marker")))
-                .text("UploadIdMarker", call.parameter("upload-id-marker")).text("Prefix", encoding.write(call.parameter("prefix")))
-                .text("MaxUploads", limit).text("IsTruncated", isTruncated);
+                .text("Bucket", call.bucket())
+                .text("KeyMarker", encoding.write(call.parameter("key-marker")))
+                .text("UploadIdMarker", call.parameter("upload-id-marker"))
+                .text("Prefix", encoding.write(call.parameter("prefix")))
+                .text("MaxUploads", limit)
+                .text("IsTruncated", isTruncated);
         if (!call.parameter("delimiter").isEmpty()) xml.text("Delimiter", encoding.write(call.parameter("delimiter")));
         encoding.declare(xml);
         if (isTruncated && !found.isEmpty()) {
-            xml.text("NextKeyMarker", encoding.write(found.lastKey().key)).text("NextUploadIdMarker", found.lastKey().id);
+            xml.text("NextKeyMarker", encoding.write(found.lastKey().key))
+                    .text("NextUploadIdMarker", found.lastKey().id);
         }
         found.forEach((listed, upload) -> {
             if (listed.id.isEmpty()) return;
@@ -93,10 +108,17 @@ public final class UploadListings {
             xml.open("Upload").text("Key", encoding.write(listed.key)).text("UploadId", listed.id);
             owners(xml, pending.owner());
             xml.text("StorageClass", pending.storageClass())
-                    .text("Initiated", XmlResponses.time(Instant.ofEpochSecond(upload.getAttributes().getCrtime()))).close();
+                    .text(
+                            "Initiated",
+                            XmlResponses.time(
+                                    Instant.ofEpochSecond(upload.getAttributes().getCrtime())))
+                    .close();
         });
-        found.keySet().stream().filter(listed -> listed.id.isEmpty())
-                .forEach(listed -> xml.open("CommonPrefixes").text("Prefix", encoding.write(listed.key)).close());
+        found.keySet().stream()
+                .filter(listed -> listed.id.isEmpty())
+                .forEach(listed -> xml.open("CommonPrefixes")
+                        .text("Prefix", encoding.write(listed.key))
+                        .close());
         return XmlResponses.of(xml);
     }
 
@@ -114,7 +136,9 @@ public final class UploadListings {
             boolean isUpload = EntryMode.isDirectory(entry) && !key.isEmpty();
             if (!isUpload || !key.startsWith(prefix) || !isAfter(key, entry.getName(), marker)) return true;
             int end = delimiter.isEmpty() ? -1 : key.indexOf(delimiter, prefix.length());
-            Listed listed = end < 0 ? new Listed(key, entry.getName()) : new Listed(key.substring(0, end + delimiter.length()), "");
+            Listed listed = end < 0
+                    ? new Listed(key, entry.getName())
+                    : new Listed(key.substring(0, end + delimiter.length()), "");
             if (end >= 0 && !isAfter(listed.key, "", marker)) return true;
             found.put(listed, entry);
             if (found.size() > limit + 1) found.pollLastEntry();

@@ -22,6 +22,7 @@ public final class Deliveries implements AutoCloseable {
     private final Ticker ticker;
     /** Confined to the background thread. */
     private final Map<TargetDefinition, Delivery> running = new HashMap<>();
+
     private final Semaphore changes = new Semaphore(1);
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-events").unstarted(this::run);
 

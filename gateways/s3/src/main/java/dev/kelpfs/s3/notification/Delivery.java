@@ -25,7 +25,9 @@ final class Delivery implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     /** Delay before retrying an unusable target, whose host name may resolve later. */
     private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
-    private static final long MAX_CHECKPOINT_INTERVAL_NANOS = Duration.ofSeconds(13).toNanos();
+
+    private static final long MAX_CHECKPOINT_INTERVAL_NANOS =
+            Duration.ofSeconds(13).toNanos();
     /** Allowed clock skew between the client that defines a target and the filer. */
     private static final long SKEW_NANOS = Duration.ofMinutes(1).toNanos();
     /**
@@ -33,6 +35,7 @@ final class Delivery implements AutoCloseable {
      * delivery for longer than this had no rules either.
      */
     private static final long MAX_LOOKBACK_NANOS = Duration.ofHours(1).toNanos();
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final TargetDefinition definition;
@@ -53,6 +56,7 @@ final class Delivery implements AutoCloseable {
         /** Number of rule changes so far. So are the rules. */
         @GuardedBy("this")
         private int ruleChanges;
+
         private int writtenChanges;
         private Progress written;
         private long writtenCount;
@@ -68,9 +72,11 @@ final class Delivery implements AutoCloseable {
         /** Runs until the thread is interrupted, which also happens when another gateway takes over. */
         void run() throws InterruptedException {
             Thread self = Thread.currentThread();
-            Thread checkpointer = Thread.ofVirtual().name("kelp-s3-events-" + definition.id() + "-keeper").start(() -> {
-                if (checkpointLoop()) self.interrupt();
-            });
+            Thread checkpointer = Thread.ofVirtual()
+                    .name("kelp-s3-events-" + definition.id() + "-keeper")
+                    .start(() -> {
+                        if (checkpointLoop()) self.interrupt();
+                    });
             try {
                 while (true) {
                     follow();
@@ -86,8 +92,12 @@ final class Delivery implements AutoCloseable {
             try {
                 files.follow(readNanos, this::next);
             } catch (ForgottenChangesException expired) {
-                LOG.error("events for target {} were lost: it accepted none for so long that the filer discarded the" + " changes after {} ({})",
-                        definition.id(), readNanos, expired.getMessage());
+                LOG.error(
+                        "events for target {} were lost: it accepted none for so long that the filer discarded the"
+                                + " changes after {} ({})",
+                        definition.id(),
+                        readNanos,
+                        expired.getMessage());
                 resetPosition();
             } catch (IOException | RuntimeException unreachable) {
                 if (Thread.interrupted()) throw new InterruptedException();
@@ -123,7 +133,8 @@ final class Delivery implements AutoCloseable {
             if (!buckets.isBucketChange(message)) {
                 for (ObjectEvent event : changes.of(message)) {
                     Optional<String> json = buckets.message(event);
-                    if (json.isPresent()) dispatcher.add(event.bucket() + "/" + event.key(), json.get(), message.getTsNs());
+                    if (json.isPresent())
+                        dispatcher.add(event.bucket() + "/" + event.key(), json.get(), message.getTsNs());
                 }
             } else if (buckets.changesRules(message)) {
                 // The rules are checkpointed together with the time up to which everything was sent under the old ones.
@@ -167,7 +178,10 @@ final class Delivery implements AutoCloseable {
             Progress progress = new Progress(
                     dispatcher.sentNanos(), hasNewRules ? buckets.stored() : written.buckets(), dispatcher.problem());
             long count = dispatcher.count();
-            boolean isDue = isEnd || hasNewRules || count != writtenCount || !progress.problem().equals(written.problem())
+            boolean isDue = isEnd
+                    || hasNewRules
+                    || count != writtenCount
+                    || !progress.problem().equals(written.problem())
                     || ticker.nanos() - writtenNanos >= MAX_CHECKPOINT_INTERVAL_NANOS;
             if (!isDue) return true;
             boolean isHolder = record.save(progress, hasNewRules, isEnd);
@@ -190,7 +204,8 @@ final class Delivery implements AutoCloseable {
         this.files = files;
         this.ticker = ticker;
         this.record = new DeliveryRecord(files, definition.id(), gateway, ticker);
-        this.thread = Thread.ofVirtual().name("kelp-s3-events-" + definition.id()).start(this::run);
+        this.thread =
+                Thread.ofVirtual().name("kelp-s3-events-" + definition.id()).start(this::run);
     }
 
     private void run() {
@@ -239,7 +254,8 @@ final class Delivery implements AutoCloseable {
     /** Returns the initial progress. No rule can have referred to the target before it was defined. */
     private Progress initialProgress() throws IOException {
         long latest = files.latestChange();
-        long start = Math.clamp(definition.createdNanos() - SKEW_NANOS, latest - MAX_LOOKBACK_NANOS, latest - SKEW_NANOS);
+        long start =
+                Math.clamp(definition.createdNanos() - SKEW_NANOS, latest - MAX_LOOKBACK_NANOS, latest - SKEW_NANOS);
         WatchedBuckets buckets = new WatchedBuckets(files.buckets(), definition.id());
         buckets.readAt(files, start);
         return new Progress(start, buckets.stored(), "");

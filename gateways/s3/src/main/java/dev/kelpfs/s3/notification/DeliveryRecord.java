@@ -29,6 +29,7 @@ final class DeliveryRecord {
      * send finishes within 60 s.
      */
     private static final long SEND_WINDOW_NANOS = Duration.ofSeconds(25).toNanos();
+
     private static final String HOLDER = "holder";
     private static final String WRITES = "writes";
     static final String POSITION = "position";
@@ -39,10 +40,12 @@ final class DeliveryRecord {
     private final EntryPath file;
     /** Stored separately, because it rarely changes and can be large. */
     private final EntryPath buckets;
+
     private final String self;
     private final Ticker ticker;
     /** The last renewal observed from another gateway, and when it was first observed. */
     private String lastRenewal = "";
+
     private long lastRenewalNanos;
     private volatile long writtenNanos;
 
@@ -86,14 +89,19 @@ final class DeliveryRecord {
     Optional<Progress> acquire(InitialProgress first) throws IOException {
         Optional<Entry> seen = files.find(file);
         String holder = text(seen, HOLDER);
-        if (!holder.isEmpty() && !holder.equals(self) && !isExpired(holder + " " + text(seen, WRITES))) return Optional.empty();
-        Progress progress = seen.isEmpty() ? first.progress()
-                : new Progress(Long.parseLong(text(seen, POSITION)),
-                        files.find(buckets).map(Entry::getExtendedMap).orElse(Map.of()), text(seen, PROBLEM));
+        if (!holder.isEmpty() && !holder.equals(self) && !isExpired(holder + " " + text(seen, WRITES)))
+            return Optional.empty();
+        Progress progress = seen.isEmpty()
+                ? first.progress()
+                : new Progress(
+                        Long.parseLong(text(seen, POSITION)),
+                        files.find(buckets).map(Entry::getExtendedMap).orElse(Map.of()),
+                        text(seen, PROBLEM));
         long now = ticker.nanos();
         boolean hasLease = files.change(List.of(file), changes -> {
             Optional<Entry> current = changes.find(file);
-            boolean isSame = text(current, HOLDER).equals(holder) && text(current, WRITES).equals(text(seen, WRITES));
+            boolean isSame = text(current, HOLDER).equals(holder)
+                    && text(current, WRITES).equals(text(seen, WRITES));
             if (isSame) write(changes, current, self, progress, seen.isEmpty());
             return isSame;
         });
@@ -133,21 +141,31 @@ final class DeliveryRecord {
         return hasLease;
     }
 
-    private void write(Changes changes, Optional<Entry> current, String holder, Progress progress, boolean withBuckets) throws IOException {
+    private void write(Changes changes, Optional<Entry> current, String holder, Progress progress, boolean withBuckets)
+            throws IOException {
         String writes = text(current, WRITES);
-        changes.put(file, file(Map.of(
-                HOLDER, ByteString.copyFromUtf8(holder),
-                WRITES, ByteString.copyFromUtf8(Long.toString(writes.isEmpty() ? 1 : Long.parseLong(writes) + 1)),
-                POSITION, ByteString.copyFromUtf8(Long.toString(progress.nanos)),
-                PROBLEM, ByteString.copyFromUtf8(progress.problem))));
+        changes.put(
+                file,
+                file(Map.of(
+                        HOLDER, ByteString.copyFromUtf8(holder),
+                        WRITES,
+                                ByteString.copyFromUtf8(
+                                        Long.toString(writes.isEmpty() ? 1 : Long.parseLong(writes) + 1)),
+                        POSITION, ByteString.copyFromUtf8(Long.toString(progress.nanos)),
+                        PROBLEM, ByteString.copyFromUtf8(progress.problem))));
         if (withBuckets) changes.put(buckets, file(progress.buckets));
     }
 
     private static Entry file(Map<String, ByteString> attributes) {
-        return Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setFileMode(FILE_MODE)).putAllExtended(attributes).build();
+        return Entry.newBuilder()
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(FILE_MODE))
+                .putAllExtended(attributes)
+                .build();
     }
 
     private static String text(Optional<Entry> entry, String name) {
-        return entry.map(found -> found.getExtendedOrDefault(name, ByteString.EMPTY).toStringUtf8()).orElse("");
+        return entry.map(found ->
+                        found.getExtendedOrDefault(name, ByteString.EMPTY).toStringUtf8())
+                .orElse("");
     }
 }

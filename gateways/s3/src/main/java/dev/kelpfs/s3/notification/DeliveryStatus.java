@@ -47,10 +47,13 @@ public record DeliveryStatus(String target, String kind, String place, Optional<
     private static DeliveryStatus of(FileTree files, Entry file, long latestNanos) throws IOException {
         String target = file.getName().substring(0, file.getName().length() - TargetDefinitions.SUFFIX.length());
         Optional<Entry> delivery = files.find(DeliveryRecord.DIRECTORY.child(target));
-        String position = delivery.map(record -> text(record, DeliveryRecord.POSITION)).orElse("");
+        String position =
+                delivery.map(record -> text(record, DeliveryRecord.POSITION)).orElse("");
         Optional<Duration> behind = position.matches(NUMBER)
-                ? Optional.of(Duration.ofNanos(Math.max(0, latestNanos - Long.parseLong(position)))) : Optional.empty();
-        String problem = delivery.map(record -> text(record, DeliveryRecord.PROBLEM)).orElse("no gateway has started delivery yet");
+                ? Optional.of(Duration.ofNanos(Math.max(0, latestNanos - Long.parseLong(position))))
+                : Optional.empty();
+        String problem = delivery.map(record -> text(record, DeliveryRecord.PROBLEM))
+                .orElse("no gateway has started delivery yet");
         try {
             TargetDefinition definition = new TargetDefinitions(files).read(file);
             return new DeliveryStatus(target, definition.kind(), place(definition), behind, problem);
@@ -65,12 +68,16 @@ public record DeliveryStatus(String target, String kind, String place, Optional<
 
     private static String place(TargetDefinition definition) {
         if (!definition.setting("hosts").isEmpty()) {
-            return Stream.of("hosts", "topic", "subject", "exchange").map(definition::setting).filter(each -> !each.isEmpty())
+            return Stream.of("hosts", "topic", "subject", "exchange")
+                    .map(definition::setting)
+                    .filter(each -> !each.isEmpty())
                     .collect(Collectors.joining(", "));
         }
         try {
             URI endpoint = URI.create(definition.setting("endpoint"));
-            return endpoint.getHost() == null ? "" : endpoint.getHost() + (endpoint.getPort() < 0 ? "" : ":" + endpoint.getPort());
+            return endpoint.getHost() == null
+                    ? ""
+                    : endpoint.getHost() + (endpoint.getPort() < 0 ? "" : ":" + endpoint.getPort());
         } catch (IllegalArgumentException noAddress) {
             return "";
         }

@@ -43,6 +43,7 @@ final class EventDispatcher implements AutoCloseable {
     private final Object state = new Object();
     /** Number of unsent messages, by event time. */
     private final TreeMap<Long, Integer> unsent = new TreeMap<>();
+
     private long watermarkNanos;
     private long count;
     private String problem = "";
@@ -66,7 +67,8 @@ final class EventDispatcher implements AutoCloseable {
         for (int i = 0; i < QUEUE_COUNT; i++) {
             BlockingQueue<Message> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
             queues.add(queue);
-            threads.add(Thread.ofVirtual().name("kelp-s3-events-" + name + "-" + i).start(() -> run(queue)));
+            threads.add(
+                    Thread.ofVirtual().name("kelp-s3-events-" + name + "-" + i).start(() -> run(queue)));
         }
     }
 
@@ -153,7 +155,11 @@ final class EventDispatcher implements AutoCloseable {
                     ticker.sleep(Duration.ofNanos(INITIAL_BACKOFF_NANOS << rejections));
                     return false;
                 }
-                LOG.error("target {} rejected the event for {}; dropping it: {}", name, message.key, rejected.getMessage());
+                LOG.error(
+                        "target {} rejected the event for {}; dropping it: {}",
+                        name,
+                        message.key,
+                        rejected.getMessage());
                 return true;
             } catch (GoneException gone) {
                 failed(start, gone, Long.MAX_VALUE >> 1);
@@ -196,7 +202,8 @@ final class EventDispatcher implements AutoCloseable {
             if (!isFirst && start - failedNanos < 0) return;
             problem = reason;
             failedNanos = ticker.nanos();
-            backoffNanos = maxBackoff > MAX_BACKOFF_NANOS ? maxBackoff
+            backoffNanos = maxBackoff > MAX_BACKOFF_NANOS
+                    ? maxBackoff
                     : Math.clamp(backoffNanos * BACKOFF_MULTIPLIER, INITIAL_BACKOFF_NANOS, maxBackoff);
             if (!isFirst) return;
         }

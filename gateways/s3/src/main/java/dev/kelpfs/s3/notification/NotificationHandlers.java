@@ -32,7 +32,8 @@ public final class NotificationHandlers {
     public Response get(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         if (!bucket.containsExtended(EventRule.ATTRIBUTE)) return XmlResponses.of(XmlWriter.document(EventRules.ROOT));
-        return Response.of(200).header("Content-Type", "application/xml")
+        return Response.of(200)
+                .header("Content-Type", "application/xml")
                 .body(bucket.getExtendedOrThrow(EventRule.ATTRIBUTE).toByteArray());
     }
 
@@ -46,7 +47,8 @@ public final class NotificationHandlers {
         for (EventRule rule : rules) {
             Optional<Boolean> mayPublish = topics.mayPublish(call.caller(), rule.arn());
             if (mayPublish.isEmpty()) targets.require(rule.arn(), targetFactory);
-            else if (!mayPublish.get()) throw S3Error.ACCESS_DENIED.failure("the policy of " + rule.arn() + " does not allow sns:Publish");
+            else if (!mayPublish.get())
+                throw S3Error.ACCESS_DENIED.failure("the policy of " + rule.arn() + " does not allow sns:Publish");
         }
         settings.change(call.bucket(), entry -> {
             if (rules.isEmpty()) entry.removeExtended(EventRule.ATTRIBUTE);

@@ -121,15 +121,20 @@ public final class NotificationStreams implements AutoCloseable {
     public Response listen(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         EventRule rule = EventRules.ofListener(
-                call.parameters().all("events"), new EventRule.Filter(call.parameter("prefix"), call.parameter("suffix")));
+                call.parameters().all("events"),
+                new EventRule.Filter(call.parameter("prefix"), call.parameter("suffix")));
         long start = files.latestChange();
-        return Response.of(200).header("Content-Type", "text/event-stream").header("Cache-Control", "no-cache")
+        return Response.of(200)
+                .header("Content-Type", "text/event-stream")
+                .header("Cache-Control", "no-cache")
                 // Keeps nginx from buffering events.
-                .header("X-Accel-Buffering", "no").stream(sink -> write(new Listener(sink, bucket, rule, start)));
+                .header("X-Accel-Buffering", "no")
+                .stream(sink -> write(new Listener(sink, bucket, rule, start)));
     }
 
     private void write(Listener listener) throws IOException {
-        if (!slots.tryAcquire()) throw S3Error.SLOW_DOWN.failure("this gateway already has the maximum of " + MAX_LISTENERS + " listeners");
+        if (!slots.tryAcquire())
+            throw S3Error.SLOW_DOWN.failure("this gateway already has the maximum of " + MAX_LISTENERS + " listeners");
         Thread self = Thread.currentThread();
         threads.add(self);
         try {

@@ -31,7 +31,8 @@ public record TargetDefinition(String id, Map<String, String> settings, long cre
         try {
             JsonFormat.parser().merge(json, object);
         } catch (InvalidProtocolBufferException malformed) {
-            throw new IOException("the definition of target " + id + " is not a JSON object: " + malformed.getMessage(), malformed);
+            throw new IOException(
+                    "the definition of target " + id + " is not a JSON object: " + malformed.getMessage(), malformed);
         }
         Map<String, String> settings = new LinkedHashMap<>();
         object.getFieldsMap().forEach((name, value) -> settings.put(name, text(value)));
@@ -43,7 +44,10 @@ public record TargetDefinition(String id, Map<String, String> settings, long cre
             case STRING_VALUE -> value.getStringValue();
             case BOOL_VALUE -> Boolean.toString(value.getBoolValue());
             case NUMBER_VALUE -> Long.toString((long) value.getNumberValue());
-            case LIST_VALUE -> value.getListValue().getValuesList().stream().map(TargetDefinition::text).collect(Collectors.joining(","));
+            case LIST_VALUE ->
+                value.getListValue().getValuesList().stream()
+                        .map(TargetDefinition::text)
+                        .collect(Collectors.joining(","));
             default -> "";
         };
     }

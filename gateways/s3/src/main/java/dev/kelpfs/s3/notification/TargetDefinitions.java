@@ -47,7 +47,8 @@ record TargetDefinitions(FileTree files) {
         long size = Math.max(EntryContent.size(file), file.getContent().size());
         try (var content = StoredContent.open(files, file, 0, size)) {
             return TargetDefinition.parse(
-                    id, new String(content.readAllBytes(), StandardCharsets.UTF_8),
+                    id,
+                    new String(content.readAllBytes(), StandardCharsets.UTF_8),
                     TimeUnit.SECONDS.toNanos(file.getAttributes().getCrtime()));
         }
     }
@@ -59,11 +60,15 @@ record TargetDefinitions(FileTree files) {
      */
     void require(String arn, EventTargets targetFactory) throws IOException {
         Optional<TargetArn> name = TargetArn.parse(arn);
-        Optional<Entry> file = name.isEmpty() || name.get().id().contains("/") ? Optional.empty()
+        Optional<Entry> file = name.isEmpty() || name.get().id().contains("/")
+                ? Optional.empty()
                 : files.find(DIRECTORY.child(name.get().id() + SUFFIX));
         Optional<TargetDefinition> definition = file.isEmpty() ? Optional.empty() : Optional.of(read(file.get()));
-        if (definition.isEmpty() || (!name.get().kind().isEmpty() && !definition.get().kind().equals(name.get().kind()))) {
-            throw invalidDestination(arn, "target " + arn + " does not exist; use s3.events in weed shell to list and define targets");
+        if (definition.isEmpty()
+                || (!name.get().kind().isEmpty()
+                        && !definition.get().kind().equals(name.get().kind()))) {
+            throw invalidDestination(
+                    arn, "target " + arn + " does not exist; use s3.events in weed shell to list and define targets");
         }
         try {
             targetFactory.open(definition.get()).close();
@@ -75,8 +80,10 @@ record TargetDefinitions(FileTree files) {
     }
 
     private static S3Exception invalidDestination(String arn, String reason) {
-        return S3Error.INVALID_ARGUMENT.failure(
-                        "Unable to validate the following destination configurations: " + reason + "; nothing was changed")
-                .with("ArgumentName", arn).with("ArgumentValue", "The destination does not exist");
+        return S3Error.INVALID_ARGUMENT
+                .failure("Unable to validate the following destination configurations: " + reason
+                        + "; nothing was changed")
+                .with("ArgumentName", arn)
+                .with("ArgumentValue", "The destination does not exist");
     }
 }

@@ -46,17 +46,21 @@ public record TopicCalls(Topics topics) {
                 List<Name> found = topics.list(account, call.form.text("NextToken"), PAGE_SIZE);
                 yield response(call, requestId, result -> {
                     result.list("Topics", found, (member, topic) -> member.text("TopicArn", topic.arn()));
-                    if (found.size() == PAGE_SIZE) result.text("NextToken", found.getLast().name());
+                    if (found.size() == PAGE_SIZE)
+                        result.text("NextToken", found.getLast().name());
                 });
             }
             case "GetTopicAttributes" -> {
                 Name topic = topic(call);
                 String policy = requireTopic(call, topic);
-                yield response(call, requestId, result -> result.open("Attributes", all -> {
-                    entry(all, "TopicArn", topic.arn());
-                    entry(all, "Owner", topic.account());
-                    entry(all, POLICY, policy.isEmpty() ? defaultPolicy(topic) : policy);
-                }));
+                yield response(
+                        call,
+                        requestId,
+                        result -> result.open("Attributes", all -> {
+                            entry(all, "TopicArn", topic.arn());
+                            entry(all, "Owner", topic.account());
+                            entry(all, POLICY, policy.isEmpty() ? defaultPolicy(topic) : policy);
+                        }));
             }
             case "SetTopicAttributes" -> {
                 Name topic = topic(call);
@@ -64,7 +68,7 @@ public record TopicCalls(Topics topics) {
                 String attribute = call.form.required("AttributeName");
                 if (attribute.equals(POLICY)) topics.put(topic, checked(call.form.text("AttributeValue")));
                 else requireOff(attribute, call.form.text("AttributeValue"));
-                yield response(call, requestId, result -> { });
+                yield response(call, requestId, result -> {});
             }
             case "ListTagsForResource" -> {
                 requireTopic(call, topic(call, "ResourceArn"));
@@ -77,9 +81,12 @@ public record TopicCalls(Topics topics) {
                     requireTopic(call, topic);
                     topics.delete(topic);
                 }
-                yield response(call, requestId, result -> { });
+                yield response(call, requestId, result -> {});
             }
-            default -> throw IamError.NOT_IMPLEMENTED.failure("sns action " + call.action + " is not supported; an operator connects a topic to an endpoint with s3.events in weed shell");
+            default ->
+                throw IamError.NOT_IMPLEMENTED.failure(
+                        "sns action " + call.action
+                                + " is not supported; an operator connects a topic to an endpoint with s3.events in weed shell");
         };
     }
 
@@ -108,8 +115,7 @@ public record TopicCalls(Topics topics) {
     private static String defaultPolicy(Name topic) {
         return """
                 {"Version": "2012-10-17", "Statement": [{"Sid": "__default_statement_ID", "Effect": "Allow", "Principal": {"AWS": "*"},
-                 "Action": "sns:Publish", "Resource": "%s", "Condition": {"StringEquals": {"AWS:SourceOwner": "%s"}}}]}"""
-                .formatted(topic.arn(), topic.account());
+                 "Action": "sns:Publish", "Resource": "%s", "Condition": {"StringEquals": {"AWS:SourceOwner": "%s"}}}]}""".formatted(topic.arn(), topic.account());
     }
 
     private static Name topic(Call call) {
@@ -118,7 +124,8 @@ public record TopicCalls(Topics topics) {
 
     private static Name topic(Call call, String parameter) {
         String arn = call.form.required(parameter);
-        return Name.parse(arn).orElseThrow(() -> invalid(parameter + " must be arn:aws:sns:<region>:<account>:<name>, got " + arn));
+        return Name.parse(arn)
+                .orElseThrow(() -> invalid(parameter + " must be arn:aws:sns:<region>:<account>:<name>, got " + arn));
     }
 
     /** Returns the policy of a topic, after checking that it exists and that the caller may use it. */
@@ -130,8 +137,11 @@ public record TopicCalls(Topics topics) {
 
     private void require(Call call, Name topic, String policy) {
         if (topics.allows(call.caller, "sns:" + call.action, topic, policy, call.keys)) return;
-        throw new IamException("AuthorizationError", 403, "User: " + call.caller.principal().arn() + " is not authorized to perform: sns:"
-                + call.action + " on resource: " + topic.arn());
+        throw new IamException(
+                "AuthorizationError",
+                403,
+                "User: " + call.caller.principal().arn() + " is not authorized to perform: sns:" + call.action
+                        + " on resource: " + topic.arn());
     }
 
     /** Creates a topic. Idempotent: a second call with the same name returns the same topic. */
@@ -151,7 +161,8 @@ public record TopicCalls(Topics topics) {
         Optional<String> known = topics.policy(topic);
         if (known.isEmpty()) topics.put(topic, policy);
         else if (!policy.isEmpty() && !policy.equals(known.get())) {
-            throw invalid("topic " + name + " already exists with a different policy; use SetTopicAttributes to change it");
+            throw invalid(
+                    "topic " + name + " already exists with a different policy; use SetTopicAttributes to change it");
         }
         return topic;
     }

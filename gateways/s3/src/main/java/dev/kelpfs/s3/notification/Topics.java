@@ -6,11 +6,11 @@ import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity;
+import dev.kelpfs.identity.Principal;
 import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.policy.PolicyRequest;
 import dev.kelpfs.identity.stored.IamAccount;
-import dev.kelpfs.identity.Principal;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
@@ -32,6 +32,7 @@ import java.util.regex.Pattern;
 public final class Topics {
     /** Contains one file per topic, named {@code account:name}. */
     private static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/topics");
+
     private static final String POLICY = "Kelp-Topic-Policy";
     private static final Pattern ARN = Pattern.compile("arn:aws:sns:[^:]*:([0-9A-Z]+):([A-Za-z0-9_-]{1,256})");
     private static final int FILE_MODE = 0600;
@@ -77,14 +78,19 @@ public final class Topics {
      * exist.
      */
     Optional<String> policy(Name topic) throws IOException {
-        return files.find(topic.path()).map(entry -> entry.getExtendedOrDefault(POLICY, ByteString.EMPTY).toStringUtf8());
+        return files.find(topic.path())
+                .map(entry ->
+                        entry.getExtendedOrDefault(POLICY, ByteString.EMPTY).toStringUtf8());
     }
 
     /** Creates a topic or replaces its policy. */
     void put(Name topic, String policy) throws IOException {
         long now = clock.instant().getEpochSecond();
-        Entry entry = Entry.newBuilder().putExtended(POLICY, ByteString.copyFromUtf8(policy)).setAttributes(
-                FuseAttributes.newBuilder().setMtime(now).setCrtime(now).setFileMode(FILE_MODE)).build();
+        Entry entry = Entry.newBuilder()
+                .putExtended(POLICY, ByteString.copyFromUtf8(policy))
+                .setAttributes(
+                        FuseAttributes.newBuilder().setMtime(now).setCrtime(now).setFileMode(FILE_MODE))
+                .build();
         files.change(List.of(topic.path()), changes -> {
             changes.put(topic.path(), entry);
             return topic;
@@ -121,12 +127,16 @@ public final class Topics {
      * @param keys returns the values of a lowercase condition key
      */
     boolean allows(Identity caller, String action, Name topic, String policy, Function<String, List<String>> keys) {
-        PolicyRequest request = new PolicyRequest(identities.get().principals(caller, false), action, topic.arn(), keys);
-        Decision topicDecision = policy.isEmpty() ? Decision.NONE : Policy.stored(policy, alreadyValidated -> { }).decide(request);
+        PolicyRequest request =
+                new PolicyRequest(identities.get().principals(caller, false), action, topic.arn(), keys);
+        Decision topicDecision = policy.isEmpty()
+                ? Decision.NONE
+                : Policy.stored(policy, alreadyValidated -> {}).decide(request);
         Decision callerDecision = caller.decide(request);
         if (topicDecision == Decision.DENY || callerDecision == Decision.DENY) return false;
         boolean hasPermission = callerDecision == Decision.ALLOW || caller.isAdministrator();
-        return account(caller).equals(topic.account) ? hasPermission || topicDecision == Decision.ALLOW
+        return account(caller).equals(topic.account)
+                ? hasPermission || topicDecision == Decision.ALLOW
                 : caller.isAdministrator() || (hasPermission && topicDecision == Decision.ALLOW);
     }
 

@@ -32,7 +32,8 @@ import java.util.Set;
  */
 final class WatchedBuckets {
     /** The bucket attributes needed to build messages. */
-    private static final Set<String> RETAINED_ATTRIBUTES = Set.of(EventRule.ATTRIBUTE, ObjectAttributes.OWNER, BucketConfiguration.LOCATION);
+    private static final Set<String> RETAINED_ATTRIBUTES =
+            Set.of(EventRule.ATTRIBUTE, ObjectAttributes.OWNER, BucketConfiguration.LOCATION);
 
     private final String directory;
     private final String target;
@@ -70,7 +71,8 @@ final class WatchedBuckets {
         });
         Map<String, Entry> then = new HashMap<>();
         files.readChanges(nanos, files.latestChange(), event -> {
-            if (isBucketChange(event)) then.putIfAbsent(name(event), event.getEventNotification().getOldEntry());
+            if (isBucketChange(event))
+                then.putIfAbsent(name(event), event.getEventNotification().getOldEntry());
         });
         now.putAll(then);
         now.values().forEach(this::set);
@@ -83,7 +85,9 @@ final class WatchedBuckets {
 
     private static String name(SubscribeMetadataResponse event) {
         EventNotification change = event.getEventNotification();
-        return change.hasOldEntry() ? change.getOldEntry().getName() : change.getNewEntry().getName();
+        return change.hasOldEntry()
+                ? change.getOldEntry().getName()
+                : change.getNewEntry().getName();
     }
 
     private void set(Entry bucket) {
@@ -102,7 +106,10 @@ final class WatchedBuckets {
     private List<EventRule> rules(Entry bucket) {
         try {
             return EventRules.of(bucket).stream()
-                    .filter(rule -> TargetArn.parse(rule.arn()).filter(name -> name.id().equals(target)).isPresent()).toList();
+                    .filter(rule -> TargetArn.parse(rule.arn())
+                            .filter(name -> name.id().equals(target))
+                            .isPresent())
+                    .toList();
         } catch (S3Exception invalid) {
             return List.of();
         }
@@ -124,20 +131,25 @@ final class WatchedBuckets {
         EventNotification change = event.getEventNotification();
         watched.remove(change.getOldEntry().getName());
         Entry bucket = change.getNewEntry();
-        boolean isStillHere = change.getNewParentPath().isEmpty() || change.getNewParentPath().equals(directory);
+        boolean isStillHere =
+                change.getNewParentPath().isEmpty() || change.getNewParentPath().equals(directory);
         if (!change.hasNewEntry() || !isStillHere) return Optional.empty();
         set(bucket);
         List<EventRule> before = rules(change.getOldEntry());
         if (before.containsAll(rules(bucket))) return Optional.empty();
-        return Optional.of(JsonObject.of(json -> json.put("Service", "Amazon S3").put("Event", "s3:TestEvent")
-                .put("Time", XmlResponses.time(Instant.EPOCH.plusNanos(event.getTsNs()))).put("Bucket", bucket.getName())));
+        return Optional.of(JsonObject.of(json -> json.put("Service", "Amazon S3")
+                .put("Event", "s3:TestEvent")
+                .put("Time", XmlResponses.time(Instant.EPOCH.plusNanos(event.getTsNs())))
+                .put("Bucket", bucket.getName())));
     }
 
     /** Returns the message for an event, or empty if no rule matches it. */
     Optional<String> message(ObjectEvent event) {
         Watched bucket = watched.get(event.bucket());
         if (bucket == null) return Optional.empty();
-        return bucket.rules.stream().filter(rule -> rule.wants(event.type(), event.key())).findFirst()
+        return bucket.rules.stream()
+                .filter(rule -> rule.wants(event.type(), event.key()))
+                .findFirst()
                 .map(rule -> event.message(bucket.settings, rule.id()));
     }
 }

@@ -34,7 +34,8 @@ public final class AttributeHandler {
             for (String name : value.split(",")) requested.add(name.strip());
         }
         if (requested.isEmpty() || !KNOWN.containsAll(requested)) {
-            throw S3Error.INVALID_ARGUMENT.failure(HEADER + " must list one or more of " + String.join(", ", new TreeSet<>(KNOWN)));
+            throw S3Error.INVALID_ARGUMENT.failure(
+                    HEADER + " must list one or more of " + String.join(", ", new TreeSet<>(KNOWN)));
         }
         StoredObject object = objects.require(call.address(), call.version());
         // The attributes are as confidential as the content, so reading them requires the same key.
@@ -42,8 +43,11 @@ public final class AttributeHandler {
         XmlWriter xml = XmlWriter.document("GetObjectAttributesResponse");
         if (requested.contains("ETag")) xml.text("ETag", object.etag());
         if (requested.contains("Checksum")) {
-            ObjectAttributes.checksum(object.entry().getExtendedMap()).ifPresent(sum -> xml.open("Checksum")
-                    .text(sum.algorithm().element(), sum.value()).text("ChecksumType", sum.type()).close());
+            ObjectAttributes.checksum(object.entry().getExtendedMap())
+                    .ifPresent(sum -> xml.open("Checksum")
+                            .text(sum.algorithm().element(), sum.value())
+                            .text("ChecksumType", sum.type())
+                            .close());
         }
         List<ObjectPart> parts = requested.contains("ObjectParts") ? ObjectPart.of(object) : List.of();
         if (!parts.isEmpty()) describe(xml, call, object, parts);
@@ -59,16 +63,22 @@ public final class AttributeHandler {
         String marker = call.header("x-amz-part-number-marker");
         long maxParts = limit.isEmpty() ? MAX_PARTS : Math.min(MAX_PARTS, Numbers.atLeast(0, "x-amz-max-parts", limit));
         long after = marker.isEmpty() ? 0 : Numbers.atLeast(0, "x-amz-part-number-marker", marker);
-        List<ObjectPart> rest = parts.stream().filter(part -> part.number() > after).toList();
+        List<ObjectPart> rest =
+                parts.stream().filter(part -> part.number() > after).toList();
         List<ObjectPart> page = rest.subList(0, (int) Math.min(maxParts, rest.size()));
-        xml.open("ObjectParts").text("PartsCount", parts.size()).text("PartNumberMarker", after).text("MaxParts", maxParts)
+        xml.open("ObjectParts")
+                .text("PartsCount", parts.size())
+                .text("PartNumberMarker", after)
+                .text("MaxParts", maxParts)
                 .text("IsTruncated", page.size() < rest.size());
         if (!page.isEmpty()) xml.text("NextPartNumberMarker", page.getLast().number());
-        Optional<ObjectChecksum> objectChecksum = ObjectAttributes.checksum(object.entry().getExtendedMap());
+        Optional<ObjectChecksum> objectChecksum =
+                ObjectAttributes.checksum(object.entry().getExtendedMap());
         // As in S3, individual parts are listed only if they have checksums.
         for (ObjectPart part : objectChecksum.isEmpty() ? List.<ObjectPart>of() : page) {
             xml.open("Part").text("PartNumber", part.number()).text("Size", part.end() - part.start());
-            if (!part.checksum().isEmpty()) xml.text(objectChecksum.get().algorithm().element(), part.checksum());
+            if (!part.checksum().isEmpty())
+                xml.text(objectChecksum.get().algorithm().element(), part.checksum());
             xml.close();
         }
         xml.close();

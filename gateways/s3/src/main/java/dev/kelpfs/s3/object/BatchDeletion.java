@@ -30,8 +30,11 @@ public final class BatchDeletion {
     public Response handle(S3Call call) throws IOException {
         XmlElement document = XmlElement.parse(call.document(), "Delete");
         List<XmlElement> requested = document.children("Object");
-        if (requested.isEmpty() || requested.size() > MAX_KEYS || requested.stream().anyMatch(each -> key(each).isEmpty())) {
-            throw S3Error.MALFORMED_XML.failure("a batch delete must list 1 to " + MAX_KEYS + " objects, each with a key, got " + requested.size());
+        if (requested.isEmpty()
+                || requested.size() > MAX_KEYS
+                || requested.stream().anyMatch(each -> key(each).isEmpty())) {
+            throw S3Error.MALFORMED_XML.failure(
+                    "a batch delete must list 1 to " + MAX_KEYS + " objects, each with a key, got " + requested.size());
         }
         objects.requireBucket(call.bucket());
         boolean isQuiet = document.text("Quiet").equalsIgnoreCase("true");
@@ -56,12 +59,17 @@ public final class BatchDeletion {
         return object.child("Key").map(XmlElement::exactText).orElse("");
     }
 
-    private DeleteHandler.Result delete(S3Call call, XmlElement requested, String key, String version) throws IOException {
+    private DeleteHandler.Result delete(S3Call call, XmlElement requested, String key, String version)
+            throws IOException {
         String stored = ObjectAddress.key(key);
         S3Operation operation = S3Operation.DELETE_OBJECT.ofVersion(version);
         if (!call.permissions().allow(operation, call.bucket(), stored)) throw S3Error.ACCESS_DENIED.failure();
-        return deletion.delete(call, stored, version, current -> Conditions.requireExpected(
-                requested.text("ETag"), requested.text("Size"), requested.text("LastModifiedTime"), current));
+        return deletion.delete(
+                call,
+                stored,
+                version,
+                current -> Conditions.requireExpected(
+                        requested.text("ETag"), requested.text("Size"), requested.text("LastModifiedTime"), current));
     }
 
     private static void describe(XmlWriter xml, String key, String version, DeleteHandler.Result result) {
@@ -74,6 +82,8 @@ public final class BatchDeletion {
     private static void describe(XmlWriter xml, String key, String version, S3Exception rejected) {
         xml.open("Error").text("Key", key);
         if (!version.isEmpty()) xml.text("VersionId", version);
-        xml.text("Code", rejected.error().code()).text("Message", rejected.reason()).close();
+        xml.text("Code", rejected.error().code())
+                .text("Message", rejected.reason())
+                .close();
     }
 }

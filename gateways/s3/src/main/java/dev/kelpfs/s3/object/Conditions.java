@@ -72,7 +72,10 @@ public final class Conditions {
         StoredObject object = current.orElseThrow(S3Error.NO_SUCH_KEY::failure);
         boolean isExpected = (tag.isEmpty() || matchesEtag(tag, object))
                 && (size.isEmpty() || size.equals(Long.toString(object.bytes())))
-                && (time.isEmpty() || HttpDates.parse(time).map(Instant::getEpochSecond).equals(Optional.of(object.modifiedSeconds())));
+                && (time.isEmpty()
+                        || HttpDates.parse(time)
+                                .map(Instant::getEpochSecond)
+                                .equals(Optional.of(object.modifiedSeconds())));
         if (!isExpected) throw S3Error.PRECONDITION_FAILED.failure().with("Condition", "If-Match");
     }
 
@@ -86,10 +89,14 @@ public final class Conditions {
         Optional<String> match = request.header(header + "-if-match");
         Optional<String> noneMatch = request.header(header + "-if-none-match");
         boolean holds = match.map(tags -> matchesEtag(tags, source))
-                .orElseGet(() -> source.modifiedSeconds() <= seconds(request, header + "-if-unmodified-since", Long.MAX_VALUE));
-        boolean isNew = noneMatch.map(tags -> !matchesEtag(tags, source))
-                .orElseGet(() -> source.modifiedSeconds() > seconds(request, header + "-if-modified-since", Long.MIN_VALUE));
-        if (!holds || !isNew) throw S3Error.PRECONDITION_FAILED.failure().with("Condition", failedHeader(request, source, header + "-"));
+                .orElseGet(() ->
+                        source.modifiedSeconds() <= seconds(request, header + "-if-unmodified-since", Long.MAX_VALUE));
+        boolean isNew = noneMatch
+                .map(tags -> !matchesEtag(tags, source))
+                .orElseGet(() ->
+                        source.modifiedSeconds() > seconds(request, header + "-if-modified-since", Long.MIN_VALUE));
+        if (!holds || !isNew)
+            throw S3Error.PRECONDITION_FAILED.failure().with("Condition", failedHeader(request, source, header + "-"));
     }
 
     private static boolean matchesEtag(String tags, StoredObject object) {
@@ -97,6 +104,9 @@ public final class Conditions {
     }
 
     private static long seconds(Request request, String header, long defaultValue) {
-        return request.header(header).flatMap(HttpDates::parse).map(Instant::getEpochSecond).orElse(defaultValue);
+        return request.header(header)
+                .flatMap(HttpDates::parse)
+                .map(Instant::getEpochSecond)
+                .orElse(defaultValue);
     }
 }

@@ -5,8 +5,8 @@ import dev.kelpfs.filesystem.RangeSource;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.body.ChecksumAlgorithm;
-import dev.kelpfs.s3.body.ObjectChecksum;
 import dev.kelpfs.s3.body.ChecksumStream;
+import dev.kelpfs.s3.body.ObjectChecksum;
 import dev.kelpfs.s3.encryption.ContentEncryption;
 import dev.kelpfs.s3.encryption.Encryption;
 import dev.kelpfs.s3.encryption.EncryptionAttributes;
@@ -41,7 +41,8 @@ public final class CopyHandler {
     public Response handle(S3Call call) throws IOException {
         ObjectTree.requireWritable(call.key());
         if (hasContent(call)) {
-            throw S3Error.INVALID_REQUEST.failure("a copy request must not have a body; omit x-amz-copy-source to upload it");
+            throw S3Error.INVALID_REQUEST.failure(
+                    "a copy request must not have a body; omit x-amz-copy-source to upload it");
         }
         boolean replaces = switch (call.header("x-amz-metadata-directive")) {
             case "", "COPY" -> false;
@@ -50,10 +51,12 @@ public final class CopyHandler {
         };
         boolean isSame = CopySource.address(call, objects).equals(call.address())
                 && CopySource.version(call.request()).orElse("").isEmpty();
-        boolean changesAttribute = !call.header("x-amz-storage-class").isEmpty() || !call.header(ObjectAttributes.REDIRECT).isEmpty();
+        boolean changesAttribute = !call.header("x-amz-storage-class").isEmpty()
+                || !call.header(ObjectAttributes.REDIRECT).isEmpty();
         if (isSame && !replaces && !changesAttribute && !changesEncryption(call)) {
-            throw S3Error.INVALID_REQUEST.failure("This copy request is illegal because it is trying to copy an object to itself without "
-                    + "changing the object's metadata, storage class, website redirect location or encryption attributes.");
+            throw S3Error.INVALID_REQUEST.failure(
+                    "This copy request is illegal because it is trying to copy an object to itself without "
+                            + "changing the object's metadata, storage class, website redirect location or encryption attributes.");
         }
         StoredObject source = CopySource.require(call, objects);
         HttpHeaders headers = call.request().headers();
@@ -63,21 +66,33 @@ public final class CopyHandler {
         String type = replaces ? call.header("content-type") : source.mime();
         String mime = type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type;
         ObjectWriter.Check conditions = current -> Conditions.requireWritable(call.request(), current);
-        Optional<ObjectChecksum> known = ObjectAttributes.checksum(source.entry().getExtendedMap());
+        Optional<ObjectChecksum> known =
+                ObjectAttributes.checksum(source.entry().getExtendedMap());
         Optional<ChecksumAlgorithm> algorithm = requestedChecksum(call).or(() -> known.map(ObjectChecksum::algorithm));
-        boolean keepsContent = isSame && contentEncryption == ContentEncryption.NONE && Encryption.isPlain(source.entry())
+        boolean keepsContent = isSame
+                && contentEncryption == ContentEncryption.NONE
+                && Encryption.isPlain(source.entry())
                 && algorithm.equals(known.map(ObjectChecksum::algorithm));
         if (keepsContent) {
             Optional<StoredObject> changed = writer.keepContent(call.bucket(), source, mime, attributes, conditions);
             if (changed.isPresent()) return describe(changed.get(), source, known);
         }
         Conditions.requireWritableNow(call, objects);
-        call.early().allow(head -> EncryptionAttributes.describeNew(CopySource.describe(head, source), contentEncryption.uploadAttributes()));
+        call.early()
+                .allow(head -> EncryptionAttributes.describeNew(
+                        CopySource.describe(head, source), contentEncryption.uploadAttributes()));
         try (ChecksumStream content = new ChecksumStream(plain.open(0, source.bytes()), algorithm)) {
-            StoredObject copy = writer.write(call.address(), content, source.bytes(), mime, contentEncryption, () -> {
-                content.checksum().ifPresent(sum -> ObjectAttributes.putChecksum(attributes, sum));
-                return attributes;
-            }, conditions);
+            StoredObject copy = writer.write(
+                    call.address(),
+                    content,
+                    source.bytes(),
+                    mime,
+                    contentEncryption,
+                    () -> {
+                        content.checksum().ifPresent(sum -> ObjectAttributes.putChecksum(attributes, sum));
+                        return attributes;
+                    },
+                    conditions);
             return describe(copy, source, content.checksum());
         }
     }
@@ -115,7 +130,8 @@ public final class CopyHandler {
         String name = call.header("x-amz-checksum-algorithm");
         if (name.isEmpty()) return Optional.empty();
         return Optional.of(ChecksumAlgorithm.of(name)
-                .orElseThrow(() -> S3Error.INVALID_REQUEST.failure("Checksum algorithm provided is unsupported: " + name)));
+                .orElseThrow(
+                        () -> S3Error.INVALID_REQUEST.failure("Checksum algorithm provided is unsupported: " + name)));
     }
 
     /**
@@ -123,17 +139,20 @@ public final class CopyHandler {
      */
     private void requireTags(S3Call call) throws IOException {
         ObjectAddress source = CopySource.address(call, objects);
-        S3Operation reading = S3Operation.GET_OBJECT_TAGGING.ofVersion(CopySource.version(call.request()).orElse(""));
+        S3Operation reading = S3Operation.GET_OBJECT_TAGGING.ofVersion(
+                CopySource.version(call.request()).orElse(""));
         boolean isAllowed = call.permissions().allow(reading, source.bucket(), source.key())
                 && call.permissions().allow(S3Operation.UPLOAD_TAGS, call.bucket(), call.key());
         if (isAllowed) return;
-        throw S3Error.ACCESS_DENIED.failure("Access Denied: the source has tags, so the copy requires s3:GetObjectTagging and" + " s3:PutObjectTagging, or x-amz-tagging-directive: REPLACE");
+        throw S3Error.ACCESS_DENIED.failure(
+                "Access Denied: the source has tags, so the copy requires s3:GetObjectTagging and"
+                        + " s3:PutObjectTagging, or x-amz-tagging-directive: REPLACE");
     }
 
     private Map<String, ByteString> attributes(S3Call call, StoredObject source, boolean replaces) throws IOException {
         Map<String, ByteString> sent = ObjectAttributes.of(call.request().headers());
-        Map<String, ByteString> attributes =
-                new LinkedHashMap<>(replaces ? sent : ObjectAttributes.copied(source.entry().getExtendedMap()));
+        Map<String, ByteString> attributes = new LinkedHashMap<>(
+                replaces ? sent : ObjectAttributes.copied(source.entry().getExtendedMap()));
         boolean replacesTags = switch (call.header("x-amz-tagging-directive")) {
             case "", "COPY" -> false;
             case "REPLACE" -> true;

@@ -41,7 +41,8 @@ public final class CopySource {
         String path = version < 0 ? text : text.substring(0, version);
         ObjectAddress sent = ObjectAddress.of(decoded(HEADER, path));
         if (!sent.hasBucket() || !sent.hasKey()) {
-            throw S3Error.INVALID_ARGUMENT.failure("Copy Source must mention the source bucket and key: sourcebucket/sourcekey");
+            throw S3Error.INVALID_ARGUMENT.failure(
+                    "Copy Source must mention the source bucket and key: sourcebucket/sourcekey");
         }
         if (path.indexOf('+') < 0) return sent;
         ObjectAddress spaced = ObjectAddress.of(decoded(HEADER, path.replace('+', ' ')));
@@ -55,7 +56,8 @@ public final class CopySource {
      */
     static String decoded(String header, String path) {
         return PercentCoding.decodePath(path)
-                .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(header + " contains a % that is not followed by two hex digits"));
+                .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(
+                        header + " contains a % that is not followed by two hex digits"));
     }
 
     /** Returns the source object after checking the caller's permission and the conditions. */
@@ -63,7 +65,8 @@ public final class CopySource {
         ObjectAddress address = address(call, objects);
         String version = version(call.request()).orElse("");
         S3Operation operation = S3Operation.GET_OBJECT.ofVersion(version);
-        if (!call.permissions().allow(operation, address.bucket(), address.key())) throw S3Error.ACCESS_DENIED.failure();
+        if (!call.permissions().allow(operation, address.bucket(), address.key()))
+            throw S3Error.ACCESS_DENIED.failure();
         StoredObject source = find(objects, address, version);
         Conditions.requireSource(call.request(), source, HEADER);
         return objects.withContent(address.bucket(), source);
@@ -81,6 +84,8 @@ public final class CopySource {
 
     /** Adds the header that identifies the copied version. */
     public static Response describe(Response response, StoredObject source) {
-        return source.versionId().isEmpty() ? response : response.header("x-amz-copy-source-version-id", source.versionId());
+        return source.versionId().isEmpty()
+                ? response
+                : response.header("x-amz-copy-source-version-id", source.versionId());
     }
 }

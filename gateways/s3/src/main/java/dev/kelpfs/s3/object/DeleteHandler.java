@@ -28,8 +28,15 @@ public final class DeleteHandler {
     record Result(String versionId, boolean isMarker) {}
 
     public Response handle(S3Call call) throws IOException {
-        Result result = delete(call, call.key(), call.version(), current -> Conditions.requireExpected(
-                call.header("if-match"), call.header("x-amz-if-match-size"), call.header("x-amz-if-match-last-modified-time"), current));
+        Result result = delete(
+                call,
+                call.key(),
+                call.version(),
+                current -> Conditions.requireExpected(
+                        call.header("if-match"),
+                        call.header("x-amz-if-match-size"),
+                        call.header("x-amz-if-match-last-modified-time"),
+                        current));
         Response response = Response.of(204);
         if (!result.versionId.isEmpty()) response.header(StoredObject.VERSION_HEADER, result.versionId);
         return result.isMarker ? response.header("x-amz-delete-marker", "true") : response;
@@ -54,7 +61,8 @@ public final class DeleteHandler {
             if (version.isEmpty()) {
                 Optional<StoredObject> current = objects.find(changes, address);
                 check.check(current);
-                Optional<StoredObject> marker = objects.delete(changes, address, call.caller().account().id());
+                Optional<StoredObject> marker =
+                        objects.delete(changes, address, call.caller().account().id());
                 isRemoved[0] = current.isPresent() && marker.isEmpty();
                 return new Result(marker.map(StoredObject::versionId).orElse(""), marker.isPresent());
             }

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * <p>Source: RFC 2047, sections 2 and 4; https://docs.aws.amazon.com/AmazonS3/latest/userguide/UsingMetadata.html.
  */
 final class EncodedWord {
-    private static final Pattern WORD = Pattern.compile("=\\?(?<charset>[A-Za-z0-9._-]{1,40})\\?(?<form>[BbQq])\\?(?<text>[!->@-~]*)\\?=");
+    private static final Pattern WORD =
+            Pattern.compile("=\\?(?<charset>[A-Za-z0-9._-]{1,40})\\?(?<form>[BbQq])\\?(?<text>[!->@-~]*)\\?=");
     private static final Pattern WORD_SEPARATOR = Pattern.compile("(?<=\\?=)[ \t]+(?==\\?)");
     private static final Pattern ESCAPE = Pattern.compile("=([0-9A-Fa-f]{2})");
 
@@ -33,19 +34,25 @@ final class EncodedWord {
     static String decode(String sent) {
         if (!sent.contains("=?")) return sent;
         // Whitespace between two encoded words is only a separator.
-        return WORD.matcher(WORD_SEPARATOR.matcher(sent).replaceAll("")).replaceAll(word -> Matcher.quoteReplacement(decode(word.group(),
-                word.group(1), word.group(2), word.group(3))));
+        return WORD.matcher(WORD_SEPARATOR.matcher(sent).replaceAll(""))
+                .replaceAll(word ->
+                        Matcher.quoteReplacement(decode(word.group(), word.group(1), word.group(2), word.group(3))));
     }
 
     private static String decode(String word, String charset, String form, String text) {
         try {
-            byte[] bytes = form.equalsIgnoreCase("B") ? Base64.getDecoder().decode(text)
-                    : ESCAPE.matcher(text.replace('_', ' ')).replaceAll(escape -> Matcher.quoteReplacement(
-                            String.valueOf((char) Integer.parseInt(escape.group(1), 16)))).getBytes(StandardCharsets.ISO_8859_1);
+            byte[] bytes = form.equalsIgnoreCase("B")
+                    ? Base64.getDecoder().decode(text)
+                    : ESCAPE.matcher(text.replace('_', ' '))
+                            .replaceAll(escape -> Matcher.quoteReplacement(
+                                    String.valueOf((char) Integer.parseInt(escape.group(1), 16))))
+                            .getBytes(StandardCharsets.ISO_8859_1);
             String decoded = new String(bytes, Charset.forName(charset));
             // Do not decode text that could not be sent back in a header.
             boolean isPrintable = decoded.chars().noneMatch(character -> character < ' ' || character == 0x7f);
-            return isPrintable ? new String(decoded.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1) : word;
+            return isPrintable
+                    ? new String(decoded.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)
+                    : word;
         } catch (IllegalArgumentException unknown) {
             return word;
         }

@@ -28,17 +28,25 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
      * The attribute that holds the object {@code a/}; an empty value means that the directory itself is that object.
      */
     private static final String MARKER = "Kelp-Folder-Marker";
+
     private static final Set<String> FOLDER_TYPES = Set.of("httpd/unix-directory", "application/x-directory");
 
     static FolderEntry of(Entry entry) {
-        Entry plain = Entry.newBuilder().setName(entry.getName()).setIsDirectory(true)
+        Entry plain = Entry.newBuilder()
+                .setName(entry.getName())
+                .setIsDirectory(true)
                 .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(entry.getAttributes().getFileMode()).setUid(entry.getAttributes().getUid())
-                        .setGid(entry.getAttributes().getGid()).setMtime(entry.getAttributes().getMtime())
-                        .setCrtime(entry.getAttributes().getCrtime()).setInode(entry.getAttributes().getInode()))
+                        .setFileMode(entry.getAttributes().getFileMode())
+                        .setUid(entry.getAttributes().getUid())
+                        .setGid(entry.getAttributes().getGid())
+                        .setMtime(entry.getAttributes().getMtime())
+                        .setCrtime(entry.getAttributes().getCrtime())
+                        .setInode(entry.getAttributes().getInode()))
                 .build();
         ByteString marker = entry.getExtendedOrDefault(MARKER, null);
-        Entry carried = marker == null ? entry : entry.toBuilder().removeExtended(MARKER).build();
+        Entry carried = marker == null
+                ? entry
+                : entry.toBuilder().removeExtended(MARKER).build();
         if (marker != null && !marker.isEmpty()) return new FolderEntry(plain, Optional.of(carried), parse(marker));
         if (marker != null || isMarker(entry)) return new FolderEntry(plain, Optional.empty(), Optional.of(carried));
         boolean isObject = entry.getChunksCount() > 0 || entry.containsExtended(ObjectAttributes.ETAG);
@@ -48,7 +56,8 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
     /** Returns whether SeaweedFS created this directory as an object with a trailing slash, whose content is inline. */
     private static boolean isMarker(Entry entry) {
         return entry.getChunksCount() == 0
-                && (!entry.getContent().isEmpty() || FOLDER_TYPES.contains(entry.getAttributes().getMime()));
+                && (!entry.getContent().isEmpty()
+                        || FOLDER_TYPES.contains(entry.getAttributes().getMime()));
     }
 
     private static Optional<Entry> parse(ByteString marker) {
@@ -79,13 +88,19 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
      */
     Entry toEntry() {
         if (isPlain()) return directory;
-        if (object.isPresent() && marker.filter(each -> each.getChunksCount() > 0).isPresent()) {
-            throw S3Error.NOT_IMPLEMENTED.failure("objects " + directory.getName() + " and " + directory.getName() + "/ can coexist only if the latter is unencrypted and at most " + MAX_CONTENT_BYTES + " bytes; nothing was changed");
+        if (object.isPresent()
+                && marker.filter(each -> each.getChunksCount() > 0).isPresent()) {
+            throw S3Error.NOT_IMPLEMENTED.failure("objects " + directory.getName() + " and " + directory.getName()
+                    + "/ can coexist only if the latter is unencrypted and at most " + MAX_CONTENT_BYTES
+                    + " bytes; nothing was changed");
         }
-        Entry.Builder entry = object.or(() -> marker).orElseThrow().toBuilder().setName(directory.getName()).setIsDirectory(true);
+        Entry.Builder entry = object.or(() -> marker).orElseThrow().toBuilder()
+                .setName(directory.getName())
+                .setIsDirectory(true);
         int mode = entry.getAttributes().getFileMode() | EntryMode.DIRECTORY | EntryMode.SEARCHABLE;
         entry.setAttributes(entry.getAttributes().toBuilder().setFileMode(mode).setTtlSec(0));
-        marker.ifPresent(each -> entry.putExtended(MARKER, object.isPresent() ? each.toByteString() : ByteString.EMPTY));
+        marker.ifPresent(
+                each -> entry.putExtended(MARKER, object.isPresent() ? each.toByteString() : ByteString.EMPTY));
         return entry.build();
     }
 }

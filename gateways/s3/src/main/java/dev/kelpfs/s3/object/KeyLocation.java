@@ -19,7 +19,8 @@ record KeyLocation(EntryPath bucket, String key) {
      */
     EntryPath versions() {
         if (!canHaveVersions()) {
-            throw S3Error.KEY_TOO_LONG.failure("in a versioned bucket, a key is limited to " + (EntryPath.MAX_NAME_BYTES - VersionFolder.SUFFIX.length()) + " bytes after its last slash");
+            throw S3Error.KEY_TOO_LONG.failure("in a versioned bucket, a key is limited to "
+                    + (EntryPath.MAX_NAME_BYTES - VersionFolder.SUFFIX.length()) + " bytes after its last slash");
         }
         return EntryPath.parse(bucket + "/" + key + VersionFolder.SUFFIX);
     }

@@ -42,8 +42,16 @@ public final class ObjectAttributes {
     private static final Set<String> CONTENT_ATTRIBUTES = Set.of(ETAG, CHECKSUM_HEADER, CHECKSUM_VALUE, CHECKSUM_TYPE);
     private static final int MAX_METADATA_BYTES = 2048;
     private static final Set<String> STORAGE_CLASSES = Set.of(
-            "STANDARD", "REDUCED_REDUNDANCY", "STANDARD_IA", "ONEZONE_IA", "INTELLIGENT_TIERING", "GLACIER", "DEEP_ARCHIVE", "OUTPOSTS",
-            "GLACIER_IR", "SNOW");
+            "STANDARD",
+            "REDUCED_REDUNDANCY",
+            "STANDARD_IA",
+            "ONEZONE_IA",
+            "INTELLIGENT_TIERING",
+            "GLACIER",
+            "DEEP_ARCHIVE",
+            "OUTPOSTS",
+            "GLACIER_IR",
+            "SNOW");
 
     private ObjectAttributes() {}
 
@@ -58,7 +66,8 @@ public final class ObjectAttributes {
             String value = headers.get(name);
             if (value == null) continue;
             String kept = name.equals("Content-Encoding") ? withoutAwsChunked(value) : value;
-            if (name.equals(REDIRECT) && !kept.matches("(?s)(/|https?://).*")) throw S3Error.INVALID_REDIRECT_LOCATION.failure();
+            if (name.equals(REDIRECT) && !kept.matches("(?s)(/|https?://).*"))
+                throw S3Error.INVALID_REDIRECT_LOCATION.failure();
             if (!kept.isEmpty()) attributes.put(name, bytes(kept));
         }
         int metadataBytes = 0;
@@ -71,7 +80,10 @@ public final class ObjectAttributes {
             attributes.merge(name, value, (one, other) -> one.concat(bytes(",")).concat(other));
         }
         if (metadataBytes > MAX_METADATA_BYTES) {
-            throw S3Error.METADATA_TOO_LARGE.failure().with("Size", metadataBytes).with("MaxSizeAllowed", MAX_METADATA_BYTES);
+            throw S3Error.METADATA_TOO_LARGE
+                    .failure()
+                    .with("Size", metadataBytes)
+                    .with("MaxSizeAllowed", MAX_METADATA_BYTES);
         }
         String storageClass = headers.get(STORAGE_CLASS);
         if (storageClass != null) {
@@ -105,8 +117,11 @@ public final class ObjectAttributes {
 
     /** Removes {@code aws-chunked}, which is an encoding of the request, not of the object. */
     private static String withoutAwsChunked(String encodings) {
-        return Arrays.stream(encodings.split(",")).map(String::strip)
-                .filter(each -> !each.isEmpty() && !each.toLowerCase(Locale.ROOT).equals("aws-chunked")).collect(Collectors.joining(","));
+        return Arrays.stream(encodings.split(","))
+                .map(String::strip)
+                .filter(each ->
+                        !each.isEmpty() && !each.toLowerCase(Locale.ROOT).equals("aws-chunked"))
+                .collect(Collectors.joining(","));
     }
 
     /**
@@ -121,8 +136,11 @@ public final class ObjectAttributes {
     }
 
     public static Optional<ObjectChecksum> checksum(Map<String, ByteString> attributes) {
-        return ChecksumAlgorithm.ofHeader(text(attributes, CHECKSUM_HEADER)).map(algorithm -> new ObjectChecksum(
-                algorithm, text(attributes, CHECKSUM_VALUE), ObjectChecksum.isComposite(text(attributes, CHECKSUM_TYPE))));
+        return ChecksumAlgorithm.ofHeader(text(attributes, CHECKSUM_HEADER))
+                .map(algorithm -> new ObjectChecksum(
+                        algorithm,
+                        text(attributes, CHECKSUM_VALUE),
+                        ObjectChecksum.isComposite(text(attributes, CHECKSUM_TYPE))));
     }
 
     /** Returns the ID of the account that owns a bucket or object, or an empty string if unknown. */
@@ -137,7 +155,8 @@ public final class ObjectAttributes {
 
     /** Returns the ACL of a bucket or object. */
     public static AccessControlList acl(Entry entry) {
-        return AccessControlList.parse(owner(entry), entry.getExtendedOrDefault(AccessControlList.ATTRIBUTE, ByteString.EMPTY));
+        return AccessControlList.parse(
+                owner(entry), entry.getExtendedOrDefault(AccessControlList.ATTRIBUTE, ByteString.EMPTY));
     }
 
     /** Returns an attribute as text with one character per byte, or an empty string if it is missing. */

@@ -32,7 +32,11 @@ public final class ObjectHandlers {
     private final Encryption encryption;
     private final RangeResponses ranges;
 
-    public ObjectHandlers(ObjectTree objects, ObjectWriter writer, UploadAttributes uploads, Encryption encryption,
+    public ObjectHandlers(
+            ObjectTree objects,
+            ObjectWriter writer,
+            UploadAttributes uploads,
+            Encryption encryption,
             RandomGenerator random) {
         this.encryption = encryption;
         this.objects = objects;
@@ -53,27 +57,37 @@ public final class ObjectHandlers {
                 return response;
             }
             case FAILED -> throw Conditions.failed(call.request(), object);
-            case PROCEED -> { }
+            case PROCEED -> {}
         }
         Optional<PartSelection> part = call.parameters().has(PartSelection.PARAMETER)
-                ? Optional.of(PartSelection.of(call, object)) : Optional.empty();
-        part.filter(each -> each.end() > each.start()).ifPresent(each -> call.request().headers().set("Range", each.range()));
+                ? Optional.of(PartSelection.of(call, object))
+                : Optional.empty();
+        part.filter(each -> each.end() > each.start())
+                .ifPresent(each -> call.request().headers().set("Range", each.range()));
         ResponseOptions options = ResponseOptions.of(call.parameters().names(), call::parameter);
-        boolean withChecksum = call.header("x-amz-checksum-mode").equalsIgnoreCase("ENABLED") && call.header("range").isEmpty();
+        boolean withChecksum = call.header("x-amz-checksum-mode").equalsIgnoreCase("ENABLED")
+                && call.header("range").isEmpty();
         boolean isRead = !call.request().method().name().equals("HEAD");
         if (!isRead && part.isPresent()) return part.get().describe(object, options, withChecksum);
         StoredObject local = isRead ? objects.withContent(call.bucket(), object) : object;
         // HEAD returns only metadata, which needs no decryption.
         RangeSource content = isRead
-                ? encryption.read(call.request().headers(), local.entry()) : (from, count) -> InputStream.nullInputStream();
-        boolean isInChunks = Encryption.isPlain(local.entry()) && local.entry().getContent().isEmpty();
-        ContentSource whole = isInChunks ? objects.files().content(local.entry().getChunksList(), local.bytes())
+                ? encryption.read(call.request().headers(), local.entry())
+                : (from, count) -> InputStream.nullInputStream();
+        boolean isInChunks =
+                Encryption.isPlain(local.entry()) && local.entry().getContent().isEmpty();
+        ContentSource whole = isInChunks
+                ? objects.files().content(local.entry().getChunksList(), local.bytes())
                 : StoredContent.of(content, local.bytes());
         Response response = ranges.of(call.request(), whole, each -> object.describe(each, options, withChecksum));
-        part.filter(each -> each.count() > 0).ifPresent(each -> response.header("x-amz-mp-parts-count", Long.toString(each.count())));
+        part.filter(each -> each.count() > 0)
+                .ifPresent(each -> response.header("x-amz-mp-parts-count", Long.toString(each.count())));
         if (response.status() != NOT_SATISFIABLE) return response;
         response.release();
-        throw S3Error.INVALID_RANGE.failure().with("RangeRequested", call.header("range")).with("ActualObjectSize", object.bytes())
+        throw S3Error.INVALID_RANGE
+                .failure()
+                .with("RangeRequested", call.header("range"))
+                .with("ActualObjectSize", object.bytes())
                 .withHeader("Content-Range", "bytes */" + object.bytes());
     }
 
@@ -82,10 +96,15 @@ public final class ObjectHandlers {
         ObjectTree.requireWritable(call.key());
         Map<String, ByteString> attributes = uploads.of(call.request().headers(), call.caller(), call.bucket());
         String type = call.header("content-type");
-        ContentEncryption contentEncryption = encryption.forObject(call.request().headers(), objects.requireBucket(call.bucket()));
+        ContentEncryption contentEncryption =
+                encryption.forObject(call.request().headers(), objects.requireBucket(call.bucket()));
         UploadBody body = call.upload();
         StoredObject stored = writer.write(
-                call.address(), body, body.expectedBytes(), type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type, contentEncryption,
+                call.address(),
+                body,
+                body.expectedBytes(),
+                type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type,
+                contentEncryption,
                 () -> {
                     body.checksum().ifPresent(sum -> ObjectAttributes.putChecksum(attributes, sum));
                     return attributes;
@@ -93,8 +112,9 @@ public final class ObjectHandlers {
                 current -> Conditions.requireWritable(call.request(), current));
         Response response = stored.describeNew(Response.of(200).header("ETag", stored.quotedEtag()));
         EncryptionAttributes.describeNew(response, stored.entry().getExtendedMap());
-        body.checksum().ifPresent(sum -> response.header(sum.algorithm().header().toLowerCase(Locale.ROOT), sum.value())
-                .header("x-amz-checksum-type", sum.type()));
+        body.checksum()
+                .ifPresent(sum -> response.header(sum.algorithm().header().toLowerCase(Locale.ROOT), sum.value())
+                        .header("x-amz-checksum-type", sum.type()));
         return response;
     }
 }

@@ -26,11 +26,18 @@ record ObjectPart(int number, long start, long end, String checksum) {
         try {
             JsonFormat.parser().merge(json, parts);
         } catch (InvalidProtocolBufferException malformed) {
-            throw S3Error.INTERNAL_ERROR.failure("the object's part boundaries are unreadable; request a byte range instead");
+            throw S3Error.INTERNAL_ERROR.failure(
+                    "the object's part boundaries are unreadable; request a byte range instead");
         }
-        return parts.getValuesList().stream().map(Value::getStructValue).map(part -> new ObjectPart(
-                (int) number(part, "part"), number(part, "startOffset"), number(part, "endOffset"),
-                part.getFieldsOrDefault("checksum", Value.getDefaultInstance()).getStringValue())).toList();
+        return parts.getValuesList().stream()
+                .map(Value::getStructValue)
+                .map(part -> new ObjectPart(
+                        (int) number(part, "part"),
+                        number(part, "startOffset"),
+                        number(part, "endOffset"),
+                        part.getFieldsOrDefault("checksum", Value.getDefaultInstance())
+                                .getStringValue()))
+                .toList();
     }
 
     private static long number(Struct part, String name) {

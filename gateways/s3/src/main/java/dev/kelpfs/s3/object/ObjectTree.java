@@ -98,7 +98,8 @@ public final class ObjectTree {
      */
     public static void requireWritable(String key) {
         if (!isReserved(key)) return;
-        throw S3Error.INVALID_REQUEST.failure("keys under .uploads/ and names ending in .versions are reserved; use a different key");
+        throw S3Error.INVALID_REQUEST.failure(
+                "keys under .uploads/ and names ending in .versions are reserved; use a different key");
     }
 
     /**
@@ -123,7 +124,8 @@ public final class ObjectTree {
     }
 
     /** Like {@link #find(ObjectAddress, String)}, but inside a transaction, before it makes any change. */
-    public Optional<StoredObject> find(FileTree.Changes changes, ObjectAddress address, String version) throws IOException {
+    public Optional<StoredObject> find(FileTree.Changes changes, ObjectAddress address, String version)
+            throws IOException {
         return find(EntryLookup.in(changes, files), address, version);
     }
 
@@ -139,13 +141,16 @@ public final class ObjectTree {
     private Optional<StoredObject> find(EntryLookup entries, ObjectAddress address, String version) throws IOException {
         // Read the bucket outside the transaction to avoid locking all of it. It cannot change in the meantime, because
         // a lock on an object also covers its ancestors.
-        boolean isValid = !address.bucket().startsWith(".") && !isReserved(address.key())
+        boolean isValid = !address.bucket().startsWith(".")
+                && !isReserved(address.key())
                 && (version.isEmpty() || VersionId.isValid(version));
         Optional<Entry> settings = isValid ? files.find(bucket(address.bucket())) : Optional.empty();
         if (settings.isEmpty()) return Optional.empty();
         KeyLocation location = location(address);
         if (Versioning.of(settings.get()) == Versioning.OFF || !location.canHaveVersions()) {
-            return version.isEmpty() || version.equals(VersionId.NULL) ? PlainObjects.find(entries, location) : Optional.empty();
+            return version.isEmpty() || version.equals(VersionId.NULL)
+                    ? PlainObjects.find(entries, location)
+                    : Optional.empty();
         }
         return version.isEmpty() ? versions.latest(entries, location) : versions.find(entries, location, version);
     }
@@ -165,11 +170,13 @@ public final class ObjectTree {
      * @param object the unversioned object or the null version
      * @param folder the versions directory
      */
-    public Optional<StoredObject> latest(ObjectAddress address, Optional<Entry> object, Optional<Entry> folder) throws IOException {
+    public Optional<StoredObject> latest(ObjectAddress address, Optional<Entry> object, Optional<Entry> folder)
+            throws IOException {
         if (folder.isEmpty()) return object.map(entry -> new StoredObject(address.key(), entry));
         VersionFolder pointer = new VersionFolder(folder.get());
         Optional<Entry> listed = pointer.isNullLatest() ? object : pointer.latest();
-        Optional<StoredObject> latest = listed.isPresent() ? listed.map(entry -> new StoredObject(address.key(), entry))
+        Optional<StoredObject> latest = listed.isPresent()
+                ? listed.map(entry -> new StoredObject(address.key(), entry))
                 : versions.latest(files, location(address));
         return latest.filter(each -> !each.isDeleteMarker());
     }
@@ -218,10 +225,15 @@ public final class ObjectTree {
         }
         StoredObject object = found.get();
         if (!object.isDeleteMarker()) return object;
-        S3Exception deleted = version.isEmpty() ? S3Error.NO_SUCH_KEY.failure().with("Key", address.key())
-                : S3Error.METHOD_NOT_ALLOWED.failure().with("ResourceType", "DeleteMarker").withHeader("Allow", "DELETE")
+        S3Exception deleted = version.isEmpty()
+                ? S3Error.NO_SUCH_KEY.failure().with("Key", address.key())
+                : S3Error.METHOD_NOT_ALLOWED
+                        .failure()
+                        .with("ResourceType", "DeleteMarker")
+                        .withHeader("Allow", "DELETE")
                         .withHeader("Last-Modified", HttpDates.format(object.modified()));
-        throw deleted.withHeader("x-amz-delete-marker", "true").withHeader(StoredObject.VERSION_HEADER, object.versionId());
+        throw deleted.withHeader("x-amz-delete-marker", "true")
+                .withHeader(StoredObject.VERSION_HEADER, object.versionId());
     }
 
     /**
@@ -230,7 +242,8 @@ public final class ObjectTree {
      * @throws S3Exception InvalidArgument if it is malformed
      */
     static void requireValidVersionId(String version) {
-        if (!version.isEmpty() && !VersionId.isValid(version)) throw S3Error.INVALID_ARGUMENT.failure("Invalid version id specified");
+        if (!version.isEmpty() && !VersionId.isValid(version))
+            throw S3Error.INVALID_ARGUMENT.failure("Invalid version id specified");
     }
 
     /** Prepares an object for reading by fetching its content if it is only in mounted remote storage. */
@@ -250,14 +263,20 @@ public final class ObjectTree {
     public StoredObject put(FileTree.Changes changes, ObjectAddress address, Entry object) throws IOException {
         KeyLocation location = location(address);
         Entry settings = requireBucket(address.bucket());
-        Instant created = Instant.ofEpochSecond(object.getAttributes().getMtime(), object.getAttributes().getMtimeNs());
+        Instant created = Instant.ofEpochSecond(
+                object.getAttributes().getMtime(), object.getAttributes().getMtimeNs());
         return switch (Versioning.of(settings)) {
             case OFF -> {
                 PlainObjects.put(changes, location, object);
                 yield new StoredObject(address.key(), object);
             }
-            case ENABLED -> versions.add(changes, location, DefaultRetention.of(settings)
-                    .map(retention -> retention.protect(object, created)).orElse(object));
+            case ENABLED ->
+                versions.add(
+                        changes,
+                        location,
+                        DefaultRetention.of(settings)
+                                .map(retention -> retention.protect(object, created))
+                                .orElse(object));
             case SUSPENDED -> versions.putNull(changes, location, object);
         };
     }
@@ -284,24 +303,31 @@ public final class ObjectTree {
      * @param owner the account that will own the marker
      * @return the marker, or empty if the bucket is unversioned
      */
-    public Optional<StoredObject> delete(FileTree.Changes changes, ObjectAddress address, String owner) throws IOException {
+    public Optional<StoredObject> delete(FileTree.Changes changes, ObjectAddress address, String owner)
+            throws IOException {
         KeyLocation location = location(address);
         Versioning versioning = Versioning.of(requireBucket(address.bucket()));
         if (versioning == Versioning.OFF) {
             PlainObjects.delete(changes, location);
             return Optional.empty();
         }
-        Entry marker = Entry.newBuilder().setAttributes(ObjectWriter.times(clock.instant()))
+        Entry marker = Entry.newBuilder()
+                .setAttributes(ObjectWriter.times(clock.instant()))
                 .putExtended(VersionFolder.DELETE_MARKER, ByteString.copyFromUtf8("true"))
-                .putExtended(ObjectAttributes.OWNER, ByteString.copyFromUtf8(owner)).build();
-        return Optional.of(versioning == Versioning.ENABLED
-                ? versions.add(changes, location, marker) : versions.putNullMarker(changes, location, marker));
+                .putExtended(ObjectAttributes.OWNER, ByteString.copyFromUtf8(owner))
+                .build();
+        return Optional.of(
+                versioning == Versioning.ENABLED
+                        ? versions.add(changes, location, marker)
+                        : versions.putNullMarker(changes, location, marker));
     }
 
     /** Changes a version's storage class without moving its data. */
-    public void putStorageClass(FileTree.Changes changes, String bucket, StoredObject version, String storageClass) throws IOException {
+    public void putStorageClass(FileTree.Changes changes, String bucket, StoredObject version, String storageClass)
+            throws IOException {
         Entry changed = version.entry().toBuilder()
-                .putExtended(ObjectAttributes.STORAGE_CLASS, ObjectAttributes.bytes(storageClass)).build();
+                .putExtended(ObjectAttributes.STORAGE_CLASS, ObjectAttributes.bytes(storageClass))
+                .build();
         KeyLocation location = location(new ObjectAddress(bucket, version.key()));
         if (location.canHaveVersions()) versions.updateSummary(changes, location, version, changed);
         ObjectVersions.replace(changes, location, version, changed);
@@ -309,7 +335,8 @@ public final class ObjectTree {
 
     /** Returns whether a delete marker is its object's only version. */
     public boolean isOnlyVersion(FileTree.Changes changes, String bucket, StoredObject marker) throws IOException {
-        return ObjectVersions.isOnlyVersion(EntryLookup.in(changes, files), location(new ObjectAddress(bucket, marker.key())), marker);
+        return ObjectVersions.isOnlyVersion(
+                EntryLookup.in(changes, files), location(new ObjectAddress(bucket, marker.key())), marker);
     }
 
     /** Permanently deletes one version. The caller must have checked Object Lock. */
@@ -328,7 +355,9 @@ public final class ObjectTree {
             boolean removed = files.change(List.of(each), changes -> {
                 Optional<Entry> entry = changes.find(each);
                 if (entry.isEmpty()) return true;
-                boolean isUnused = EntryMode.isDirectory(entry.get()) && FolderEntry.of(entry.get()).isPlain() && changes.isEmpty(each);
+                boolean isUnused = EntryMode.isDirectory(entry.get())
+                        && FolderEntry.of(entry.get()).isPlain()
+                        && changes.isEmpty(each);
                 if (isUnused) changes.delete(each);
                 return isUnused;
             });

@@ -41,14 +41,19 @@ final class ObjectVersions {
             // Outside a transaction, a version may have been added and the null version deleted between the two reads.
             return only.isPresent() || folder(entries, location).isEmpty() ? only : latest(entries, location);
         }
-        Optional<StoredObject> named = folder.get().isNullLatest() ? plain(entries, location)
-                : folder.get().latestName().isEmpty() ? Optional.empty() : file(entries, location, folder.get().latestName());
+        Optional<StoredObject> named = folder.get().isNullLatest()
+                ? plain(entries, location)
+                : folder.get().latestName().isEmpty()
+                        ? Optional.empty()
+                        : file(entries, location, folder.get().latestName());
         return named.isPresent() ? named : newest(entries, location, "");
     }
 
     /** Finds a version, which may be a delete marker, by its ID. */
     Optional<StoredObject> find(EntryLookup entries, KeyLocation location, String id) throws IOException {
-        return id.equals(VersionId.NULL) ? nullVersion(entries, location) : file(entries, location, VersionFolder.fileName(id));
+        return id.equals(VersionId.NULL)
+                ? nullVersion(entries, location)
+                : file(entries, location, VersionFolder.fileName(id));
     }
 
     private static Optional<VersionFolder> folder(EntryLookup entries, KeyLocation location) throws IOException {
@@ -64,8 +69,10 @@ final class ObjectVersions {
         return object.isPresent() ? object : file(entries, location, VersionFolder.NULL_MARKER);
     }
 
-    private static Optional<StoredObject> file(EntryLookup entries, KeyLocation location, String name) throws IOException {
-        return entries.find(location.versions().child(name)).map(entry -> StoredObject.ofVersion(location.key(), entry));
+    private static Optional<StoredObject> file(EntryLookup entries, KeyLocation location, String name)
+            throws IOException {
+        return entries.find(location.versions().child(name))
+                .map(entry -> StoredObject.ofVersion(location.key(), entry));
     }
 
     /**
@@ -73,7 +80,8 @@ final class ObjectVersions {
      *
      * @param except the ID of a version to ignore; empty for none
      */
-    private static Optional<StoredObject> newest(EntryLookup entries, KeyLocation location, String except) throws IOException {
+    private static Optional<StoredObject> newest(EntryLookup entries, KeyLocation location, String except)
+            throws IOException {
         StoredObject[] best = new StoredObject[1];
         entries.list(location.versions(), NameRange.startingWith(VersionFolder.fileName("")), entry -> {
             if (entry.getName().equals(VersionFolder.NULL_MARKER)) return true;
@@ -83,8 +91,11 @@ final class ObjectVersions {
             // IDs with reversed timestamps are already ordered, and sort after all others.
             return !VersionId.isReversed(version.versionId());
         });
-        Optional<StoredObject> nullCandidate = except.equals(VersionId.NULL) ? Optional.empty() : nullVersion(entries, location);
-        if (best[0] == null || (nullCandidate.isPresent() && nullCandidate.get().versionNanos() > best[0].versionNanos())) return nullCandidate;
+        Optional<StoredObject> nullCandidate =
+                except.equals(VersionId.NULL) ? Optional.empty() : nullVersion(entries, location);
+        if (best[0] == null
+                || (nullCandidate.isPresent() && nullCandidate.get().versionNanos() > best[0].versionNanos()))
+            return nullCandidate;
         return Optional.of(best[0]);
     }
 
@@ -92,7 +103,8 @@ final class ObjectVersions {
     StoredObject add(Changes changes, KeyLocation location, Entry object) throws IOException {
         Optional<StoredObject> previous = latest(EntryLookup.in(changes, files), location);
         long nanos = nanosAfter(previous, object);
-        VersionFolder folder = folder(EntryLookup.in(changes, files), location).orElseGet(() -> VersionFolder.create(object.getAttributes()));
+        VersionFolder folder = folder(EntryLookup.in(changes, files), location)
+                .orElseGet(() -> VersionFolder.create(object.getAttributes()));
         boolean isReversed = VersionId.nanos(folder.latestId()).isEmpty() || VersionId.isReversed(folder.latestId());
         String id = VersionId.of(nanos, random.nextLong(), isReversed);
         Entry version = version(object, id, nanos);
@@ -123,7 +135,8 @@ final class ObjectVersions {
         long nanos = nanosAfter(previous, marker);
         Entry version = version(marker, VersionId.NULL, nanos);
         demote(changes, location, previous.filter(each -> !each.versionId().equals(VersionId.NULL)), nanos);
-        VersionFolder folder = folder(EntryLookup.in(changes, files), location).orElseGet(() -> VersionFolder.create(marker.getAttributes()));
+        VersionFolder folder = folder(EntryLookup.in(changes, files), location)
+                .orElseGet(() -> VersionFolder.create(marker.getAttributes()));
         // Write the marker first, so that change log consumers can tell that the null version was replaced rather than
         // deleted.
         putLatest(changes, location, folder, VersionFolder.NULL_MARKER, version);
@@ -131,8 +144,12 @@ final class ObjectVersions {
         return new StoredObject(location.key(), version);
     }
 
-    private static void putLatest(Changes changes, KeyLocation location, VersionFolder folder, String name, Entry version) throws IOException {
-        changes.put(location.versions(), folder.withLatest(name, version, EntryContent.size(version)).entry());
+    private static void putLatest(
+            Changes changes, KeyLocation location, VersionFolder folder, String name, Entry version)
+            throws IOException {
+        changes.put(
+                location.versions(),
+                folder.withLatest(name, version, EntryContent.size(version)).entry());
         changes.put(location.versions().child(name), version);
     }
 
@@ -140,31 +157,45 @@ final class ObjectVersions {
      * Returns the timestamp for a new version, which is later than the previous one even if the clock went backward.
      */
     private static long nanosAfter(Optional<StoredObject> previous, Entry object) {
-        long nanos = EpochNanos.of(object.getAttributes().getMtime(), object.getAttributes().getMtimeNs());
+        long nanos = EpochNanos.of(
+                object.getAttributes().getMtime(), object.getAttributes().getMtimeNs());
         return Math.max(nanos, previous.map(each -> each.versionNanos() + 1).orElse(0L));
     }
 
     private static Entry version(Entry object, String id, long nanos) {
-        Entry.Builder version = PlainObjects.asFile(object).toBuilder().clearName()
+        Entry.Builder version = PlainObjects.asFile(object).toBuilder()
+                .clearName()
                 .removeExtended(VersionFolder.NONCURRENT_SINCE)
                 .putExtended(VersionFolder.VERSION_ID, ByteString.copyFromUtf8(id));
-        version.getAttributesBuilder().setMtime(nanos / EpochNanos.PER_SECOND).setMtimeNs((int) (nanos % EpochNanos.PER_SECOND));
+        version.getAttributesBuilder().setMtime(nanos / EpochNanos.PER_SECOND).setMtimeNs((int)
+                (nanos % EpochNanos.PER_SECOND));
         return version.build();
     }
 
     /** Records when a version became noncurrent, for lifecycle rules. */
-    private static void demote(Changes changes, KeyLocation location, Optional<StoredObject> previous, long nanos) throws IOException {
+    private static void demote(Changes changes, KeyLocation location, Optional<StoredObject> previous, long nanos)
+            throws IOException {
         if (previous.isEmpty()) return;
         ByteString since = ByteString.copyFromUtf8(Long.toString(nanos));
-        replace(changes, location, previous.get(), previous.get().entry().toBuilder().putExtended(VersionFolder.NONCURRENT_SINCE, since).build());
+        replace(
+                changes,
+                location,
+                previous.get(),
+                previous.get().entry().toBuilder()
+                        .putExtended(VersionFolder.NONCURRENT_SINCE, since)
+                        .build());
     }
 
     /** Updates the listing summary of a version. Must be called before the version itself is changed. */
     void updateSummary(Changes changes, KeyLocation location, StoredObject version, Entry changed) throws IOException {
         if (version.isPlain()) return;
         String name = path(location, version).name();
-        Optional<VersionFolder> folder = folder(EntryLookup.in(changes, files), location).filter(each -> each.latestName().equals(name));
-        if (folder.isPresent()) changes.put(location.versions(), folder.get().withLatest(name, changed, version.bytes()).entry());
+        Optional<VersionFolder> folder = folder(EntryLookup.in(changes, files), location)
+                .filter(each -> each.latestName().equals(name));
+        if (folder.isPresent())
+            changes.put(
+                    location.versions(),
+                    folder.get().withLatest(name, changed, version.bytes()).entry());
     }
 
     /** Changes attributes of a version that do not appear in listings. */
@@ -175,20 +206,25 @@ final class ObjectVersions {
 
     /** Returns the path of a version's entry. */
     static EntryPath path(KeyLocation location, StoredObject version) {
-        return version.isPlain() ? location.object() : location.versions().child(VersionFolder.fileName(version.versionId()));
+        return version.isPlain()
+                ? location.object()
+                : location.versions().child(VersionFolder.fileName(version.versionId()));
     }
 
     /** Returns whether a delete marker is the only version. */
     static boolean isOnlyVersion(EntryLookup entries, KeyLocation location, StoredObject marker) throws IOException {
         List<String> names = new ArrayList<>();
         entries.list(location.versions(), NameRange.ALL, entry -> names.add(entry.getName()) && names.size() < 2);
-        return names.equals(List.of(VersionFolder.fileName(marker.versionId()))) && plain(entries, location).isEmpty();
+        return names.equals(List.of(VersionFolder.fileName(marker.versionId())))
+                && plain(entries, location).isEmpty();
     }
 
     /** Deletes a version. If it was the latest, the next newest takes its place. */
     void remove(Changes changes, KeyLocation location, StoredObject version) throws IOException {
         EntryLookup before = EntryLookup.in(changes, files);
-        boolean wasLatest = latest(before, location).filter(each -> each.versionId().equals(version.versionId())).isPresent();
+        boolean wasLatest = latest(before, location)
+                .filter(each -> each.versionId().equals(version.versionId()))
+                .isPresent();
         Optional<StoredObject> next = wasLatest ? newest(before, location, version.versionId()) : Optional.empty();
         if (version.isPlain()) PlainObjects.delete(changes, location);
         else changes.delete(path(location, version));

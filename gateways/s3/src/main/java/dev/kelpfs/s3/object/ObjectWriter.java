@@ -58,8 +58,13 @@ public final class ObjectWriter {
      * @throws S3Exception if the object is rejected, including by the stream; nothing is stored in that case
      */
     public StoredObject write(
-            ObjectAddress address, InputStream content, long expectedBytes, String mime, ContentEncryption encryption,
-            Attributes attributes, Check check)
+            ObjectAddress address,
+            InputStream content,
+            long expectedBytes,
+            String mime,
+            ContentEncryption encryption,
+            Attributes attributes,
+            Check check)
             throws IOException {
         objects.requireBucket(address.bucket());
         InputStream rest = content;
@@ -73,25 +78,40 @@ public final class ObjectWriter {
             rest = new SequenceInputStream(new ByteArrayInputStream(start), content);
         }
         return encryption.write(
-                objects.files(), objects.path(address), rest, WriteSpec.of(mime, expectedBytes),
-                stored -> entry(stored.written(), mime, attributes.get()).toBuilder().putAllExtended(stored.attributes()).build(),
+                objects.files(),
+                objects.path(address),
+                rest,
+                WriteSpec.of(mime, expectedBytes),
+                stored -> entry(stored.written(), mime, attributes.get()).toBuilder()
+                        .putAllExtended(stored.attributes())
+                        .build(),
                 entry -> commit(address, entry, check));
     }
 
     private Entry entry(WrittenContent written, String mime, Map<String, ByteString> attributes) {
         return Entry.newBuilder()
-                .setAttributes(times(clock.instant()).setMime(mime).setFileSize(written.bytes()).setMd5(written.md5()))
-                .addAllChunks(written.chunks()).setContent(written.inline())
+                .setAttributes(times(clock.instant())
+                        .setMime(mime)
+                        .setFileSize(written.bytes())
+                        .setMd5(written.md5()))
+                .addAllChunks(written.chunks())
+                .setContent(written.inline())
                 .putAllExtended(attributes)
-                .putExtended(ObjectAttributes.ETAG, ObjectAttributes.bytes(HexFormat.of().formatHex(written.md5().toByteArray())))
+                .putExtended(
+                        ObjectAttributes.ETAG,
+                        ObjectAttributes.bytes(
+                                HexFormat.of().formatHex(written.md5().toByteArray())))
                 .build();
     }
 
     /** Returns file attributes with the given creation and modification time. */
     public static FuseAttributes.Builder times(Instant now) {
         return FuseAttributes.newBuilder()
-                .setMtime(now.getEpochSecond()).setMtimeNs(now.getNano()).setCrtime(now.getEpochSecond())
-                .setCtime(now.getEpochSecond()).setCtimeNs(now.getNano());
+                .setMtime(now.getEpochSecond())
+                .setMtimeNs(now.getNano())
+                .setCrtime(now.getEpochSecond())
+                .setCtime(now.getEpochSecond())
+                .setCtimeNs(now.getNano());
     }
 
     /**
@@ -102,24 +122,32 @@ public final class ObjectWriter {
      *     shared by two versions
      */
     Optional<StoredObject> keepContent(
-            String bucket, StoredObject object, String mime, Map<String, ByteString> attributes, Check check) throws IOException {
+            String bucket, StoredObject object, String mime, Map<String, ByteString> attributes, Check check)
+            throws IOException {
         Entry old = object.entry();
         // A hard link can share the data, and remote storage or a TTL controls its deletion independently.
-        boolean ownsData = old.getHardLinkId().isEmpty() && !old.hasRemoteEntry() && old.getAttributes().getTtlSec() == 0;
+        boolean ownsData = old.getHardLinkId().isEmpty()
+                && !old.hasRemoteEntry()
+                && old.getAttributes().getTtlSec() == 0;
         if (!ownsData) return Optional.empty();
         ObjectAddress address = new ObjectAddress(bucket, object.key());
         return objects.files().change(List.of(objects.path(address)), changes -> {
             Optional<StoredObject> current = objects.find(changes, address);
-            boolean isSame = !objects.hasVersions(bucket) && current.isPresent()
+            boolean isSame = !objects.hasVersions(bucket)
+                    && current.isPresent()
                     && current.get().entry().getChunksList().equals(old.getChunksList())
                     && current.get().entry().getContent().equals(old.getContent());
             if (!isSame) return Optional.empty();
             check.check(current);
             Entry changed = old.toBuilder()
-                    .setAttributes(times(clock.instant()).setMime(mime)
-                            .setFileSize(old.getAttributes().getFileSize()).setMd5(old.getAttributes().getMd5()))
-                    .clearExtended().putAllExtended(attributes)
-                    .putAllExtended(ObjectAttributes.contentAttributes(old.getExtendedMap())).build();
+                    .setAttributes(times(clock.instant())
+                            .setMime(mime)
+                            .setFileSize(old.getAttributes().getFileSize())
+                            .setMd5(old.getAttributes().getMd5()))
+                    .clearExtended()
+                    .putAllExtended(attributes)
+                    .putAllExtended(ObjectAttributes.contentAttributes(old.getExtendedMap()))
+                    .build();
             return Optional.of(objects.put(changes, address, changed));
         });
     }

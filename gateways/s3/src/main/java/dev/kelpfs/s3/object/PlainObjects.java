@@ -17,7 +17,8 @@ final class PlainObjects {
     private PlainObjects() {}
 
     static Optional<StoredObject> find(EntryLookup entries, KeyLocation location) throws IOException {
-        return entries.find(location.object()).flatMap(entry -> at(entry, location.isMarker()))
+        return entries.find(location.object())
+                .flatMap(entry -> at(entry, location.isMarker()))
                 .map(entry -> new StoredObject(location.key(), entry));
     }
 
@@ -38,15 +39,28 @@ final class PlainObjects {
         boolean isDirectory = current.isPresent() && EntryMode.isDirectory(current.get());
         if (!location.isMarker()) {
             Entry file = asFile(object);
-            changes.put(location.object(), isDirectory ? FolderEntry.of(current.get()).withObject(Optional.of(file)).toEntry() : file);
+            changes.put(
+                    location.object(),
+                    isDirectory
+                            ? FolderEntry.of(current.get())
+                                    .withObject(Optional.of(file))
+                                    .toEntry()
+                            : file);
             return;
         }
         if (isDirectory) {
-            changes.put(location.object(), FolderEntry.of(current.get()).withMarker(Optional.of(object)).toEntry());
+            changes.put(
+                    location.object(),
+                    FolderEntry.of(current.get())
+                            .withMarker(Optional.of(object))
+                            .toEntry());
             return;
         }
-        Entry directory = Entry.newBuilder().setName(location.object().name()).setIsDirectory(true)
-                .setAttributes(object.getAttributes().toBuilder().setFileMode(EntryMode.DIRECTORY | FILE_MODE | EntryMode.SEARCHABLE))
+        Entry directory = Entry.newBuilder()
+                .setName(location.object().name())
+                .setIsDirectory(true)
+                .setAttributes(object.getAttributes().toBuilder()
+                        .setFileMode(EntryMode.DIRECTORY | FILE_MODE | EntryMode.SEARCHABLE))
                 .build();
         // A directory cannot replace a file, so delete the file first; the new entry keeps its content.
         if (current.isPresent()) changes.deleteKeepingData(location.object());
@@ -54,7 +68,10 @@ final class PlainObjects {
     }
 
     static Entry asFile(Entry object) {
-        return object.toBuilder().setIsDirectory(false).setAttributes(object.getAttributes().toBuilder().setFileMode(FILE_MODE)).build();
+        return object.toBuilder()
+                .setIsDirectory(false)
+                .setAttributes(object.getAttributes().toBuilder().setFileMode(FILE_MODE))
+                .build();
     }
 
     /** Deletes an object if it exists, but not the objects under it. */
@@ -66,7 +83,8 @@ final class PlainObjects {
             return;
         }
         FolderEntry folder = FolderEntry.of(current.get());
-        FolderEntry rest = location.isMarker() ? folder.withMarker(Optional.empty()) : folder.withObject(Optional.empty());
+        FolderEntry rest =
+                location.isMarker() ? folder.withMarker(Optional.empty()) : folder.withObject(Optional.empty());
         if (rest.isPlain() && changes.isEmpty(location.object())) changes.delete(location.object());
         else changes.put(location.object(), rest.toEntry());
     }

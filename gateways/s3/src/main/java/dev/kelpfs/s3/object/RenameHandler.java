@@ -32,14 +32,17 @@ public final class RenameHandler {
         boolean isAllowed = call.permissions().allow(S3Operation.GET_OBJECT, call.bucket(), source)
                 && call.permissions().allow(S3Operation.DELETE_OBJECT, call.bucket(), source);
         if (!isAllowed) throw S3Error.ACCESS_DENIED.failure();
-        if (source.equals(call.key())) throw S3Error.INVALID_REQUEST.failure("the source and destination keys are the same");
+        if (source.equals(call.key()))
+            throw S3Error.INVALID_REQUEST.failure("the source and destination keys are the same");
         if (objects.hasVersions(call.bucket())) {
-            throw S3Error.NOT_IMPLEMENTED.failure("objects in versioned buckets cannot be renamed; copy the object instead");
+            throw S3Error.NOT_IMPLEMENTED.failure(
+                    "objects in versioned buckets cannot be renamed; copy the object instead");
         }
         ObjectAddress sourceAddress = call.address().with(source);
         StoredObject found = objects.require(sourceAddress);
         if (source.endsWith("/") || EntryMode.isDirectory(found.entry())) {
-            throw S3Error.NOT_IMPLEMENTED.failure("renaming an object whose key is also a folder is not supported yet; copy the object instead");
+            throw S3Error.NOT_IMPLEMENTED.failure(
+                    "renaming an object whose key is also a folder is not supported yet; copy the object instead");
         }
         EntryPath from = objects.path(sourceAddress);
         objects.files().change(List.of(from, objects.path(call.address())), changes -> {
@@ -48,7 +51,10 @@ public final class RenameHandler {
             Conditions.requireWritable(call.request(), objects.find(changes, call.address()));
             // The new entry takes over the data, so delete only the old entry.
             changes.deleteKeepingData(from);
-            objects.put(changes, call.address(), object.entry().toBuilder().clearName().build());
+            objects.put(
+                    changes,
+                    call.address(),
+                    object.entry().toBuilder().clearName().build());
             return object;
         });
         objects.removeEmptyFolders(sourceAddress);
@@ -84,7 +90,12 @@ public final class RenameHandler {
      */
     private void requireNoDirectory(S3Call call) throws IOException {
         boolean isDirectory = call.key().endsWith("/")
-                || objects.files().find(objects.path(call.address())).filter(EntryMode::isDirectory).isPresent();
-        if (isDirectory) throw S3Error.INVALID_REQUEST.failure("the target is a directory; specify the object's full destination key");
+                || objects.files()
+                        .find(objects.path(call.address()))
+                        .filter(EntryMode::isDirectory)
+                        .isPresent();
+        if (isDirectory)
+            throw S3Error.INVALID_REQUEST.failure(
+                    "the target is a directory; specify the object's full destination key");
     }
 }

@@ -29,7 +29,8 @@ public final class RestoreHandler {
 
     public Response handle(S3Call call) throws IOException {
         XmlElement request = XmlElement.parse(call.document(), "RestoreRequest");
-        if (request.child("Type").isPresent() || request.child("SelectParameters").isPresent()) {
+        if (request.child("Type").isPresent()
+                || request.child("SelectParameters").isPresent()) {
             throw S3Error.NOT_IMPLEMENTED.failure("select restores are not supported");
         }
         if (request.child("Days").isPresent()) Numbers.atLeast(1, "Days", request.text("Days"));

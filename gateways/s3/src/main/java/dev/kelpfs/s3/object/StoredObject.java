@@ -24,14 +24,19 @@ public record StoredObject(String key, Entry entry) {
     /** Wraps an entry from the versions directory, whose name contains the version ID. */
     static StoredObject ofVersion(String key, Entry file) {
         if (file.containsExtended(VersionFolder.VERSION_ID)) return new StoredObject(key, file);
-        ByteString id = ByteString.copyFromUtf8(file.getName().substring(VersionFolder.fileName("").length()));
-        return new StoredObject(key, file.toBuilder().putExtended(VersionFolder.VERSION_ID, id).build());
+        ByteString id = ByteString.copyFromUtf8(
+                file.getName().substring(VersionFolder.fileName("").length()));
+        return new StoredObject(
+                key, file.toBuilder().putExtended(VersionFolder.VERSION_ID, id).build());
     }
 
     /** Returns this object as the null version in a versioned bucket. */
     StoredObject asNullVersion() {
-        return new StoredObject(key, entry.toBuilder()
-                .putExtended(VersionFolder.VERSION_ID, ByteString.copyFromUtf8(VersionId.NULL)).build());
+        return new StoredObject(
+                key,
+                entry.toBuilder()
+                        .putExtended(VersionFolder.VERSION_ID, ByteString.copyFromUtf8(VersionId.NULL))
+                        .build());
     }
 
     /** Returns the version ID, or an empty string if the bucket is unversioned. */
@@ -41,7 +46,8 @@ public record StoredObject(String key, Entry entry) {
 
     /** Returns whether this version is a delete marker. */
     public boolean isDeleteMarker() {
-        return ObjectAttributes.text(entry.getExtendedMap(), VersionFolder.DELETE_MARKER).equals("true");
+        return ObjectAttributes.text(entry.getExtendedMap(), VersionFolder.DELETE_MARKER)
+                .equals("true");
     }
 
     /** Returns whether the entry is at the object's own path rather than in its versions directory. */
@@ -52,7 +58,8 @@ public record StoredObject(String key, Entry entry) {
     /** Returns when the version was written, in nanoseconds since the epoch. This determines the order of versions. */
     public long versionNanos() {
         return VersionId.nanos(versionId())
-                .orElse(EpochNanos.of(entry.getAttributes().getMtime(), entry.getAttributes().getMtimeNs()));
+                .orElse(EpochNanos.of(
+                        entry.getAttributes().getMtime(), entry.getAttributes().getMtimeNs()));
     }
 
     /** Returns the ETag without quotes. */
@@ -74,12 +81,15 @@ public record StoredObject(String key, Entry entry) {
     }
 
     public Instant modified() {
-        return Instant.ofEpochSecond(entry.getAttributes().getMtime(), entry.getAttributes().getMtimeNs());
+        return Instant.ofEpochSecond(
+                entry.getAttributes().getMtime(), entry.getAttributes().getMtimeNs());
     }
 
     public String mime() {
         // The filer does not store this default type.
-        return entry.getAttributes().getMime().isEmpty() ? "application/octet-stream" : entry.getAttributes().getMime();
+        return entry.getAttributes().getMime().isEmpty()
+                ? "application/octet-stream"
+                : entry.getAttributes().getMime();
     }
 
     public String storageClass() {
@@ -89,7 +99,8 @@ public record StoredObject(String key, Entry entry) {
 
     /** Returns the owner's account ID, or an empty string if unknown. */
     public String owner() {
-        return entry.getExtendedOrDefault(ObjectAttributes.OWNER, ByteString.EMPTY).toStringUtf8();
+        return entry.getExtendedOrDefault(ObjectAttributes.OWNER, ByteString.EMPTY)
+                .toStringUtf8();
     }
 
     /** Returns when the next version was written, or empty if unknown. */
@@ -118,7 +129,8 @@ public record StoredObject(String key, Entry entry) {
         for (String name : entry.getExtendedMap().keySet()) {
             if (!name.startsWith(ObjectAttributes.METADATA)) continue;
             String value = ObjectAttributes.text(entry.getExtendedMap(), name);
-            boolean isValidHeader = Response.isHeaderName(name) && value.chars().noneMatch(character -> character < ' ' || character == 0x7f);
+            boolean isValidHeader = Response.isHeaderName(name)
+                    && value.chars().noneMatch(character -> character < ' ' || character == 0x7f);
             if (isValidHeader) response.header(name.toLowerCase(Locale.ROOT), EncodedWord.encode(value));
             else missing++;
         }

@@ -18,7 +18,8 @@ public final class TagHandlers {
 
     public Response get(S3Call call) throws IOException {
         StoredObject object = objects.require(call.address(), call.version());
-        return object.describeVersion(XmlResponses.of(ObjectTags.document(object.entry().getExtendedMap())));
+        return object.describeVersion(
+                XmlResponses.of(ObjectTags.document(object.entry().getExtendedMap())));
     }
 
     public Response put(S3Call call) throws IOException {
@@ -32,7 +33,9 @@ public final class TagHandlers {
     private StoredObject replace(S3Call call, Map<String, ByteString> tags) throws IOException {
         return objects.edit(call.address(), call.version(), current -> {
             Entry.Builder tagged = current.toBuilder();
-            current.getExtendedMap().keySet().stream().filter(name -> name.startsWith(ObjectTags.PREFIX)).forEach(tagged::removeExtended);
+            current.getExtendedMap().keySet().stream()
+                    .filter(name -> name.startsWith(ObjectTags.PREFIX))
+                    .forEach(tagged::removeExtended);
             return tagged.putAllExtended(tags).build();
         });
     }

@@ -37,13 +37,15 @@ public final class UploadAttributes {
     }
 
     /** Adds only the owner, ACL and Object Lock attributes. */
-    void putOwner(Map<String, ByteString> attributes, HttpHeaders headers, Identity caller, String bucket) throws IOException {
+    void putOwner(Map<String, ByteString> attributes, HttpHeaders headers, Identity caller, String bucket)
+            throws IOException {
         Entry settings = objects.requireBucket(bucket);
         AclRules rules = ObjectAttributes.rules(settings);
         String owner = rules.ownerOf(caller.account().id(), headers.get("x-amz-acl", ""));
         attributes.put(ObjectAttributes.OWNER, ByteString.copyFromUtf8(owner));
         attributes.putAll(LockHeaders.parse(headers, settings, clock.instant()).attributes());
-        Optional<AccessControlList> list = acls.ofHeaders(headers, owner, rules.bucketOwner()).map(rules::require);
+        Optional<AccessControlList> list =
+                acls.ofHeaders(headers, owner, rules.bucketOwner()).map(rules::require);
         list.ifPresent(acl -> attributes.put(AccessControlList.ATTRIBUTE, acl.toAttribute()));
     }
 }

@@ -30,6 +30,7 @@ final class VersionSequence {
     private final Optional<VersionFolder> folder;
     /** The null version, until it has been visited. */
     private Optional<StoredObject> nullVersion;
+
     private long nullVersionNanos;
     private boolean isFirst;
 
@@ -38,13 +39,19 @@ final class VersionSequence {
      *
      * @param object the null version, unless it is a delete marker
      */
-    VersionSequence(EntryLookup entries, KeyLocation location, Optional<Entry> object, Optional<Entry> versions, VersionVisitor visitor)
+    VersionSequence(
+            EntryLookup entries,
+            KeyLocation location,
+            Optional<Entry> object,
+            Optional<Entry> versions,
+            VersionVisitor visitor)
             throws IOException {
         this.entries = entries;
         this.location = location;
         this.visitor = visitor;
         this.folder = versions.map(VersionFolder::new);
-        this.nullVersion = object.isPresent() ? object.map(entry -> new StoredObject(location.key(), entry).asNullVersion())
+        this.nullVersion = object.isPresent()
+                ? object.map(entry -> new StoredObject(location.key(), entry).asNullVersion())
                 : versions.isPresent() ? ObjectVersions.nullVersion(entries, location) : Optional.empty();
     }
 
@@ -56,12 +63,14 @@ final class VersionSequence {
      */
     boolean visit(String after) throws IOException {
         isFirst = after.isEmpty();
-        boolean shouldContinue = (after.isEmpty() || after.equals(VersionId.NULL)) ? visitFromNull(after) : visitAfter(after);
+        boolean shouldContinue =
+                (after.isEmpty() || after.equals(VersionId.NULL)) ? visitFromNull(after) : visitAfter(after);
         return shouldContinue && (nullVersion.isEmpty() || emitNullVersion());
     }
 
     private boolean visitFromNull(String after) throws IOException {
-        OptionalLong latest = VersionId.nanos(folder.map(VersionFolder::latestId).orElse(VersionId.NULL));
+        OptionalLong latest =
+                VersionId.nanos(folder.map(VersionFolder::latestId).orElse(VersionId.NULL));
         nullVersionNanos = nullVersion.map(StoredObject::versionNanos).orElse(Long.MAX_VALUE);
         // SeaweedFS stores null version times in whole seconds, so the latest-version pointer takes precedence.
         nullVersionNanos = latest.isEmpty() ? Long.MAX_VALUE : Math.min(nullVersionNanos, latest.getAsLong() - 1);
@@ -69,12 +78,15 @@ final class VersionSequence {
         // If the null version was deleted since the previous page, its position is unknown, so visit all versions.
         boolean isKnown = nullVersion.isPresent() && nullVersionNanos < Long.MAX_VALUE;
         nullVersion = Optional.empty();
-        return isKnown ? visitFiles(VersionId.of(nullVersionNanos, -1, true), nullVersionNanos) : visitFiles("", Long.MAX_VALUE);
+        return isKnown
+                ? visitFiles(VersionId.of(nullVersionNanos, -1, true), nullVersionNanos)
+                : visitFiles("", Long.MAX_VALUE);
     }
 
     private boolean visitAfter(String after) throws IOException {
         Optional<Entry> last = entries.find(location.versions().child(VersionFolder.fileName(after)));
-        long before = last.map(entry -> StoredObject.ofVersion(location.key(), entry).versionNanos())
+        long before = last.map(
+                        entry -> StoredObject.ofVersion(location.key(), entry).versionNanos())
                 .orElse(VersionId.nanos(after).orElse(Long.MAX_VALUE));
         nullVersionNanos = nullVersion.map(StoredObject::versionNanos).orElse(0L);
         if (nullVersionNanos > before) nullVersion = Optional.empty();
@@ -93,19 +105,22 @@ final class VersionSequence {
         if (isOrdered()) {
             String first = after.isEmpty() ? "" : VersionFolder.fileName(after);
             entries.list(location.versions(), new NameRange(first, false, ALL.prefix()), entry -> {
-                shouldContinue[0] = entry.getName().equals(VersionFolder.NULL_MARKER) || emit(StoredObject.ofVersion(location.key(), entry));
+                shouldContinue[0] = entry.getName().equals(VersionFolder.NULL_MARKER)
+                        || emit(StoredObject.ofVersion(location.key(), entry));
                 return shouldContinue[0];
             });
             return shouldContinue[0];
         }
         List<StoredObject> all = new ArrayList<>();
         entries.list(location.versions(), ALL, entry -> {
-            if (!entry.getName().equals(VersionFolder.NULL_MARKER)) all.add(StoredObject.ofVersion(location.key(), entry));
+            if (!entry.getName().equals(VersionFolder.NULL_MARKER))
+                all.add(StoredObject.ofVersion(location.key(), entry));
             return true;
         });
         all.sort(ORDER);
         for (StoredObject each : all) {
-            boolean isPast = each.versionNanos() > before || (each.versionNanos() == before && each.versionId().compareTo(after) <= 0);
+            boolean isPast = each.versionNanos() > before
+                    || (each.versionNanos() == before && each.versionId().compareTo(after) <= 0);
             if (!isPast && !emit(each)) return false;
         }
         return true;
@@ -115,7 +130,8 @@ final class VersionSequence {
     private boolean isOrdered() throws IOException {
         boolean[] isOrdered = {true};
         entries.list(location.versions(), ALL, entry -> {
-            isOrdered[0] = VersionId.isReversed(StoredObject.ofVersion(location.key(), entry).versionId())
+            isOrdered[0] = VersionId.isReversed(
+                            StoredObject.ofVersion(location.key(), entry).versionId())
                     || entry.getName().equals(VersionFolder.NULL_MARKER);
             return false;
         });

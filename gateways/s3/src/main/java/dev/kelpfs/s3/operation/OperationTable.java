@@ -114,11 +114,12 @@ public final class OperationTable {
             if (subresources.isEmpty()) subresources = new TreeSet<>();
             subresources.add(name.toLowerCase(Locale.ROOT));
         }
-        S3Operation operation = OPERATIONS.get(request.method().name() + " " + target + " " + String.join(" ", subresources));
+        S3Operation operation =
+                OPERATIONS.get(request.method().name() + " " + target + " " + String.join(" ", subresources));
         if (operation != null) return refine(operation, request, parameters);
         if (subresources.isEmpty()) throw S3Error.METHOD_NOT_ALLOWED.failure();
-        throw S3Error.NOT_IMPLEMENTED.failure(
-                request.method() + " on " + String.join(" and ", subresources) + " is not supported yet; nothing was changed");
+        throw S3Error.NOT_IMPLEMENTED.failure(request.method() + " on " + String.join(" and ", subresources)
+                + " is not supported yet; nothing was changed");
     }
 
     /**
@@ -133,8 +134,10 @@ public final class OperationTable {
             default -> false;
         };
         if (!createsObject) return;
-        if (operation != S3Operation.UPLOAD_PART && !parameters.text("partNumber").isEmpty()) {
-            throw S3Error.INVALID_ARGUMENT.failure("partNumber requires the uploadId of a multipart upload; nothing was stored");
+        if (operation != S3Operation.UPLOAD_PART
+                && !parameters.text("partNumber").isEmpty()) {
+            throw S3Error.INVALID_ARGUMENT.failure(
+                    "partNumber requires the uploadId of a multipart upload; nothing was stored");
         }
         if (!parameters.text("versionId").isEmpty()) {
             throw S3Error.INVALID_ARGUMENT.failure("This operation does not accept a version-id.");
@@ -149,7 +152,8 @@ public final class OperationTable {
         if (operation == S3Operation.LIST_BUCKETS) {
             throw S3Error.NOT_IMPLEMENTED.failure("listening to all buckets is not supported yet; specify a bucket");
         }
-        if (parameters.has("Signature") || request.header("authorization").orElse("").startsWith("AWS ")) {
+        if (parameters.has("Signature")
+                || request.header("authorization").orElse("").startsWith("AWS ")) {
             throw S3Error.NOT_IMPLEMENTED.failure("listening for events requires Signature Version 4");
         }
         return S3Operation.LISTEN_BUCKET_NOTIFICATION;
@@ -157,13 +161,18 @@ public final class OperationTable {
 
     private static S3Operation refine(S3Operation operation, Request request, QueryParameters parameters) {
         boolean copies = request.headers().contains("x-amz-copy-source");
-        boolean isForm = request.header("content-type").orElse("").toLowerCase(Locale.ROOT).startsWith("multipart/form-data");
+        boolean isForm = request.header("content-type")
+                .orElse("")
+                .toLowerCase(Locale.ROOT)
+                .startsWith("multipart/form-data");
         if (operation == S3Operation.POST_OBJECT && !isForm) throw S3Error.METHOD_NOT_ALLOWED.failure();
         rejectIgnoredParameters(operation, parameters);
         return switch (operation) {
             case LIST_BUCKETS -> parameters.has("events") ? listening(operation, request, parameters) : operation;
-            case LIST_OBJECTS -> parameters.has("events") ? listening(operation, request, parameters)
-                    : parameters.text("list-type").equals("2") ? S3Operation.LIST_OBJECTS_V2 : operation;
+            case LIST_OBJECTS ->
+                parameters.has("events")
+                        ? listening(operation, request, parameters)
+                        : parameters.text("list-type").equals("2") ? S3Operation.LIST_OBJECTS_V2 : operation;
             case PUT_OBJECT -> copies ? S3Operation.COPY_OBJECT : operation;
             case UPLOAD_PART -> copies ? S3Operation.UPLOAD_PART_COPY : operation;
             default -> operation;

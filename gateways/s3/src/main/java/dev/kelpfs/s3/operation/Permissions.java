@@ -68,12 +68,14 @@ public interface Permissions {
                 }
                 if (grants(headers, Set.of("private"))) needed.add(S3Operation.SET_UP_ACL);
             }
-            default -> { }
+            default -> {}
         }
         for (S3Operation each : needed) {
             if (allow(each, bucket, key)) continue;
-            throw each == operation ? S3Error.ACCESS_DENIED.failure()
-                    : S3Error.ACCESS_DENIED.failure("Access Denied: the request headers also require " + each.policyAction());
+            throw each == operation
+                    ? S3Error.ACCESS_DENIED.failure()
+                    : S3Error.ACCESS_DENIED.failure(
+                            "Access Denied: the request headers also require " + each.policyAction());
         }
     }
 
@@ -84,7 +86,6 @@ public interface Permissions {
      */
     private static boolean grants(HttpHeaders headers, Set<String> harmless) {
         String canned = headers.get("x-amz-acl", "");
-        return (!canned.isEmpty() && !harmless.contains(canned))
-                || HeaderNames.anyStartsWith(headers, "x-amz-grant-");
+        return (!canned.isEmpty() && !harmless.contains(canned)) || HeaderNames.anyStartsWith(headers, "x-amz-grant-");
     }
 }

@@ -19,8 +19,16 @@ import java.io.IOException;
  * @param body the body, for operations that take a document
  * @param early allows the response to start during a long-running operation
  */
-public record S3Call(Request request, ObjectAddress address, QueryParameters parameters, Identity caller, boolean isAnonymous,
-        Permissions permissions, Payload payload, RequestDocument body, EarlyResponse early) {
+public record S3Call(
+        Request request,
+        ObjectAddress address,
+        QueryParameters parameters,
+        Identity caller,
+        boolean isAnonymous,
+        Permissions permissions,
+        Payload payload,
+        RequestDocument body,
+        EarlyResponse early) {
 
     public String bucket() {
         return address.bucket();

@@ -110,7 +110,8 @@ public enum S3Operation {
     BYPASS_GOVERNANCE_RETENTION(ActionKind.BYPASS_GOVERNANCE, "BypassGovernanceRetention");
 
     private static final Map<S3Operation, S3Operation> VERSION_PERMISSIONS = Arrays.stream(values())
-            .filter(each -> each.ofLatest != null).collect(Collectors.toUnmodifiableMap(each -> each.ofLatest, each -> each));
+            .filter(each -> each.ofLatest != null)
+            .collect(Collectors.toUnmodifiableMap(each -> each.ofLatest, each -> each));
 
     private static final Set<S3Operation> PERMISSION_ONLY = Set.of(
             UPLOAD_ACL, UPLOAD_TAGS, SET_UP_ACL, SET_UP_OBJECT_LOCK, SET_UP_OWNERSHIP, BYPASS_GOVERNANCE_RETENTION);
@@ -140,7 +141,9 @@ public enum S3Operation {
      * @param policyAction the lowercase action, with its service prefix
      */
     public static Optional<ActionKind> kindOf(String policyAction) {
-        return Arrays.stream(values()).filter(each -> each.policyAction.equalsIgnoreCase(policyAction)).map(S3Operation::action)
+        return Arrays.stream(values())
+                .filter(each -> each.policyAction.equalsIgnoreCase(policyAction))
+                .map(S3Operation::action)
                 .findFirst();
     }
 

@@ -19,7 +19,8 @@ public final class UnsupportedHeaders {
      * Copy headers; without a source, they would store an empty object. They are allowed when initiating a multipart
      * upload, which is how s3cmd copies large objects.
      */
-    private static final List<String> COPY_HEADERS = List.of("x-amz-copy-", "x-amz-metadata-directive", "x-amz-tagging-directive");
+    private static final List<String> COPY_HEADERS =
+            List.of("x-amz-copy-", "x-amz-metadata-directive", "x-amz-tagging-directive");
 
     private UnsupportedHeaders() {}
 
@@ -34,7 +35,8 @@ public final class UnsupportedHeaders {
         if (isEmptyPut && !request.headers().contains(COPY)) {
             for (String name : request.headers().names()) {
                 if (COPY_HEADERS.stream().noneMatch(name.toLowerCase(Locale.ROOT)::startsWith)) continue;
-                throw S3Error.INVALID_ARGUMENT.failure(name + " is only valid in a copy, which requires " + COPY + "; nothing was stored");
+                throw S3Error.INVALID_ARGUMENT.failure(
+                        name + " is only valid in a copy, which requires " + COPY + "; nothing was stored");
             }
         }
         for (String name : HEADERS) {
@@ -50,6 +52,7 @@ public final class UnsupportedHeaders {
     private static boolean isRangeRedundant(Request request) {
         long bytes = request.contentLength();
         String whole = "bytes 0-" + (bytes - 1) + "/" + bytes;
-        return request.rawQuery().contains("uploadId=") || request.header(RANGE).filter(whole::equals).isPresent();
+        return request.rawQuery().contains("uploadId=")
+                || request.header(RANGE).filter(whole::equals).isPresent();
     }
 }

@@ -23,7 +23,8 @@ public record BucketHosts(List<String> domains) {
     private static final Pattern ENCODED_REPLACEMENT_CHAR = Pattern.compile("%EF%BF%BD", Pattern.CASE_INSENSITIVE);
 
     public BucketHosts {
-        domains = domains.stream().map(domain -> domain.toLowerCase(Locale.ROOT)).toList();
+        domains =
+                domains.stream().map(domain -> domain.toLowerCase(Locale.ROOT)).toList();
     }
 
     /**
@@ -32,7 +33,10 @@ public record BucketHosts(List<String> domains) {
      * @param list comma-separated domains; may be empty
      */
     public static BucketHosts of(String list) {
-        return new BucketHosts(Arrays.stream(list.split(",")).map(String::strip).filter(domain -> !domain.isEmpty()).toList());
+        return new BucketHosts(Arrays.stream(list.split(","))
+                .map(String::strip)
+                .filter(domain -> !domain.isEmpty())
+                .toList());
     }
 
     /**
@@ -54,8 +58,10 @@ public record BucketHosts(List<String> domains) {
      */
     private static void requireUtf8(Request request) {
         if (request.path().indexOf(REPLACEMENT_CHAR) < 0) return;
-        long sent = ENCODED_REPLACEMENT_CHAR.matcher(request.rawPath()).results().count();
-        if (request.path().chars().filter(each -> each == REPLACEMENT_CHAR).count() != sent) throw S3Error.INVALID_URI.failure();
+        long sent =
+                ENCODED_REPLACEMENT_CHAR.matcher(request.rawPath()).results().count();
+        if (request.path().chars().filter(each -> each == REPLACEMENT_CHAR).count() != sent)
+            throw S3Error.INVALID_URI.failure();
     }
 
     /** Returns the bucket in a host name, or empty for a base domain itself and for unrelated hosts. */
@@ -63,7 +69,9 @@ public record BucketHosts(List<String> domains) {
         if (domains.isEmpty()) return Optional.empty();
         String name = withoutPort(host).toLowerCase(Locale.ROOT);
         if (domains.contains(name)) return Optional.empty();
-        return domains.stream().filter(domain -> name.endsWith("." + domain)).findFirst()
+        return domains.stream()
+                .filter(domain -> name.endsWith("." + domain))
+                .findFirst()
                 .map(domain -> name.substring(0, name.length() - domain.length() - 1));
     }
 
@@ -87,20 +95,25 @@ public record BucketHosts(List<String> domains) {
      * @param path the unencoded path; as in the request, the bucket is either in the path or in the host name
      */
     public static String url(Request request, boolean isSecure, String path) {
-        String host = forwarded(request, "x-forwarded-host").or(() -> request.header("host")).orElse("");
+        String host = forwarded(request, "x-forwarded-host")
+                .or(() -> request.header("host"))
+                .orElse("");
         String prefix = forwardedPrefix(request);
         return (isSecure ? "https://" : "http://") + host + prefix + UriEncoding.encode(path, true);
     }
 
     /** Returns the client's address, even behind proxies. */
     public static String client(Request request) {
-        return forwarded(request, "x-forwarded-for").orElseGet(() -> request.remoteAddress().getAddress().getHostAddress());
+        return forwarded(request, "x-forwarded-for")
+                .orElseGet(() -> request.remoteAddress().getAddress().getHostAddress());
     }
 
     /** Returns the bucket in a request's host name, or empty if there is none. */
     public Optional<String> bucket(Request request) {
         if (domains.isEmpty()) return Optional.empty();
-        return forwarded(request, "x-forwarded-host").or(() -> request.header("host")).flatMap(this::bucket);
+        return forwarded(request, "x-forwarded-host")
+                .or(() -> request.header("host"))
+                .flatMap(this::bucket);
     }
 
     private static String withoutPort(String host) {

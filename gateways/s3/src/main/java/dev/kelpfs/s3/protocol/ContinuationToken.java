@@ -24,7 +24,10 @@ public final class ContinuationToken {
      */
     public static String lastName(String token) {
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(Base64.getUrlDecoder().decode(token))).toString();
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(Base64.getUrlDecoder().decode(token)))
+                    .toString();
         } catch (IllegalArgumentException | CharacterCodingException malformed) {
             throw S3Error.INVALID_ARGUMENT.failure("The continuation token provided is incorrect");
         }

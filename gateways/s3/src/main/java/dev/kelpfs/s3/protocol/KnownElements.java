@@ -29,13 +29,17 @@ final class KnownElements {
             entry("AccessControlPolicy/AccessControlList/Grant", "Grantee Permission"),
             entry("AccessControlPolicy/AccessControlList/Grant/Grantee", "ID DisplayName URI EmailAddress Type"),
             entry("CORSConfiguration", "CORSRule*"),
-            entry("CORSConfiguration/CORSRule", "ID AllowedOrigin* AllowedMethod* AllowedHeader* ExposeHeader* MaxAgeSeconds"),
+            entry(
+                    "CORSConfiguration/CORSRule",
+                    "ID AllowedOrigin* AllowedMethod* AllowedHeader* ExposeHeader* MaxAgeSeconds"),
             entry("Delete", "Object* Quiet"),
             entry("Delete/Object", "Key VersionId ETag LastModifiedTime Size"),
             entry("LegalHold", "Status"),
             entry("LifecycleConfiguration", "Rule*"),
-            entry("LifecycleConfiguration/Rule", "ID Status Prefix Filter Expiration NoncurrentVersionExpiration"
-                    + " AbortIncompleteMultipartUpload Transition* NoncurrentVersionTransition*"),
+            entry(
+                    "LifecycleConfiguration/Rule",
+                    "ID Status Prefix Filter Expiration NoncurrentVersionExpiration"
+                            + " AbortIncompleteMultipartUpload Transition* NoncurrentVersionTransition*"),
             entry("LifecycleConfiguration/Rule/Filter", "Prefix Tag ObjectSizeGreaterThan ObjectSizeLessThan And"),
             entry("LifecycleConfiguration/Rule/Filter/Tag", "Key Value"),
             entry("LifecycleConfiguration/Rule/Filter/And", "Prefix Tag* ObjectSizeGreaterThan ObjectSizeLessThan"),
@@ -44,8 +48,11 @@ final class KnownElements {
             entry("LifecycleConfiguration/Rule/NoncurrentVersionExpiration", "NoncurrentDays NewerNoncurrentVersions"),
             entry("LifecycleConfiguration/Rule/AbortIncompleteMultipartUpload", "DaysAfterInitiation"),
             entry("LifecycleConfiguration/Rule/Transition", "Days Date StorageClass"),
-            entry("LifecycleConfiguration/Rule/NoncurrentVersionTransition", "NoncurrentDays NewerNoncurrentVersions StorageClass"),
-            entry("NotificationConfiguration",
+            entry(
+                    "LifecycleConfiguration/Rule/NoncurrentVersionTransition",
+                    "NoncurrentDays NewerNoncurrentVersions StorageClass"),
+            entry(
+                    "NotificationConfiguration",
                     "TopicConfiguration* QueueConfiguration* CloudFunctionConfiguration* EventBridgeConfiguration"),
             entry("NotificationConfiguration/TopicConfiguration", "Id Topic Event* Filter"),
             entry("NotificationConfiguration/TopicConfiguration/Filter", "S3Key"),
@@ -64,13 +71,19 @@ final class KnownElements {
             entry("ObjectLockConfiguration/Rule/DefaultRetention", "Mode Days Years"),
             entry("OwnershipControls", "Rule"),
             entry("OwnershipControls/Rule", "ObjectOwnership"),
-            entry("PublicAccessBlockConfiguration", "BlockPublicAcls IgnorePublicAcls BlockPublicPolicy RestrictPublicBuckets"),
+            entry(
+                    "PublicAccessBlockConfiguration",
+                    "BlockPublicAcls IgnorePublicAcls BlockPublicPolicy RestrictPublicBuckets"),
             entry("RequestPaymentConfiguration", "Payer"),
             entry("Retention", "Mode RetainUntilDate"),
             entry("ServerSideEncryptionConfiguration", "Rule*"),
-            entry("ServerSideEncryptionConfiguration/Rule", "ApplyServerSideEncryptionByDefault BucketKeyEnabled BlockedEncryptionTypes"),
+            entry(
+                    "ServerSideEncryptionConfiguration/Rule",
+                    "ApplyServerSideEncryptionByDefault BucketKeyEnabled BlockedEncryptionTypes"),
             entry("ServerSideEncryptionConfiguration/Rule/BlockedEncryptionTypes", "EncryptionType*"),
-            entry("ServerSideEncryptionConfiguration/Rule/ApplyServerSideEncryptionByDefault", "SSEAlgorithm KMSMasterKeyID"),
+            entry(
+                    "ServerSideEncryptionConfiguration/Rule/ApplyServerSideEncryptionByDefault",
+                    "SSEAlgorithm KMSMasterKeyID"),
             entry("Tagging", "TagSet"),
             entry("Tagging/TagSet", "Tag*"),
             entry("Tagging/TagSet/Tag", "Key Value"),
@@ -93,7 +106,8 @@ final class KnownElements {
         for (XmlElement child : element.children()) {
             boolean isFirst = seen.add(child.name());
             if (!known.contains(child.name() + "*") && !(known.contains(child.name()) && isFirst)) {
-                throw S3Error.MALFORMED_XML.failure(path + " cannot contain " + (isFirst ? "" : "more than one ") + child.name() + "; nothing was changed");
+                throw S3Error.MALFORMED_XML.failure(path + " cannot contain " + (isFirst ? "" : "more than one ")
+                        + child.name() + "; nothing was changed");
             }
             require(child, path + "/" + child.name());
         }

@@ -17,9 +17,11 @@ public final class Numbers {
         if (text.isEmpty()) return defaultValue;
         long number = atLeast(0, name, text.get());
         if (number <= Integer.MAX_VALUE) return (int) Math.min(defaultValue, number);
-        throw S3Error.INVALID_ARGUMENT.failure(
-                "Argument " + name + " must be an integer between 0 and " + Integer.MAX_VALUE + ", got " + number)
-                .with("ArgumentName", name).with("ArgumentValue", number);
+        throw S3Error.INVALID_ARGUMENT
+                .failure("Argument " + name + " must be an integer between 0 and " + Integer.MAX_VALUE + ", got "
+                        + number)
+                .with("ArgumentName", name)
+                .with("ArgumentValue", number);
     }
 
     /**
@@ -34,7 +36,9 @@ public final class Numbers {
         } catch (NumberFormatException noNumber) {
             // Rejected below.
         }
-        throw S3Error.INVALID_ARGUMENT.failure("Argument " + name + " must be an integer of at least " + min + ", got " + text)
-                .with("ArgumentName", name).with("ArgumentValue", text);
+        throw S3Error.INVALID_ARGUMENT
+                .failure("Argument " + name + " must be an integer of at least " + min + ", got " + text)
+                .with("ArgumentName", name)
+                .with("ArgumentValue", text);
     }
 }

@@ -43,16 +43,19 @@ public record ObjectAddress(String bucket, String key) {
         }
         if (key.length() > MAX_KEY_BYTES / MAX_BYTES_PER_CHAR) {
             int bytes = key.getBytes(StandardCharsets.UTF_8).length;
-            if (bytes > MAX_KEY_BYTES) throw S3Error.KEY_TOO_LONG.failure().with("Size", bytes).with("MaxSizeAllowed", MAX_KEY_BYTES);
+            if (bytes > MAX_KEY_BYTES)
+                throw S3Error.KEY_TOO_LONG.failure().with("Size", bytes).with("MaxSizeAllowed", MAX_KEY_BYTES);
         }
         if (key.indexOf('\0') >= 0) throw invalidKey(key);
         for (int from = 0; from < key.length(); ) {
             int slash = key.indexOf('/', from);
             int to = slash < 0 ? key.length() : slash;
-            if (key.charAt(from) == '.' && (to - from == 1 || (to - from == 2 && key.charAt(from + 1) == '.'))) throw invalidKey(key);
+            if (key.charAt(from) == '.' && (to - from == 1 || (to - from == 2 && key.charAt(from + 1) == '.')))
+                throw invalidKey(key);
             boolean mayBeLong = to - from > MAX_NAME_BYTES / MAX_BYTES_PER_CHAR;
             if (mayBeLong && key.substring(from, to).getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
-                throw S3Error.KEY_TOO_LONG.failure("each slash-separated segment of a key is limited to " + MAX_NAME_BYTES + " bytes");
+                throw S3Error.KEY_TOO_LONG.failure(
+                        "each slash-separated segment of a key is limited to " + MAX_NAME_BYTES + " bytes");
             }
             from = to + 1;
         }

@@ -42,7 +42,10 @@ public final class QueryParameters {
             if (end > start) {
                 int equals = rawQuery.indexOf('=', start, end);
                 String name = decoded(rawQuery.substring(start, equals < 0 ? end : equals));
-                values.merge(name, List.of(equals < 0 ? "" : decoded(rawQuery.substring(equals + 1, end))), QueryParameters::joined);
+                values.merge(
+                        name,
+                        List.of(equals < 0 ? "" : decoded(rawQuery.substring(equals + 1, end))),
+                        QueryParameters::joined);
             }
             start = end + 1;
         }
@@ -57,7 +60,8 @@ public final class QueryParameters {
 
     private static String decoded(String raw) {
         return PercentCoding.decodeQueryPart(raw)
-                .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure("the query contains a % that is not followed by two hex digits: " + raw));
+                .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(
+                        "the query contains a % that is not followed by two hex digits: " + raw));
     }
 
     /**
@@ -72,8 +76,10 @@ public final class QueryParameters {
             // Signature parameters and header parameters differ only in case.
             boolean isFirst = seen.add(name.startsWith("x-amz-") ? name : name.toLowerCase(Locale.ROOT));
             if (isFirst && (given.size() == 1 || name.equals(REPEATABLE))) return;
-            throw S3Error.INVALID_ARGUMENT.failure("duplicate parameter " + name)
-                    .with("ArgumentName", name).with("ArgumentValue", String.join(", ", given));
+            throw S3Error.INVALID_ARGUMENT
+                    .failure("duplicate parameter " + name)
+                    .with("ArgumentName", name)
+                    .with("ArgumentValue", String.join(", ", given));
         });
     }
 

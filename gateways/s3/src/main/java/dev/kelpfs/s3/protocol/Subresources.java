@@ -12,14 +12,42 @@ import java.util.Set;
 public final class Subresources {
     /** Ordinary parameters, in lower case; all others are subresources. */
     private static final Set<String> ORDINARY_PARAMETERS = Set.of(
-            "versionid", "partnumber", "x-id", "prefix", "suffix", "delimiter", "marker", "max-keys", "encoding-type", "list-type",
-            "continuation-token", "start-after", "fetch-owner", "expected-bucket-owner", "allow-unordered", "key-marker",
-            "upload-id-marker", "version-id-marker", "max-uploads", "max-parts", "part-number-marker", "max-buckets", "bucket-region",
-            "awsaccesskeyid", "signature", "expires");
+            "versionid",
+            "partnumber",
+            "x-id",
+            "prefix",
+            "suffix",
+            "delimiter",
+            "marker",
+            "max-keys",
+            "encoding-type",
+            "list-type",
+            "continuation-token",
+            "start-after",
+            "fetch-owner",
+            "expected-bucket-owner",
+            "allow-unordered",
+            "key-marker",
+            "upload-id-marker",
+            "version-id-marker",
+            "max-uploads",
+            "max-parts",
+            "part-number-marker",
+            "max-buckets",
+            "bucket-region",
+            "awsaccesskeyid",
+            "signature",
+            "expires");
+
     private static final List<String> ORDINARY_PREFIXES = List.of("x-amz-", "response-");
     /** Lowercase upload headers that a presigned URL can carry in its query, in addition to {@code x-amz-} headers. */
     private static final Set<String> HEADERS = Set.of(
-            "cache-control", "content-disposition", "content-encoding", "content-language", "content-md5", "content-type");
+            "cache-control",
+            "content-disposition",
+            "content-encoding",
+            "content-language",
+            "content-md5",
+            "content-type");
 
     private Subresources() {}
 

@@ -22,6 +22,7 @@ public final class XmlElement {
      * bytes.
      */
     private static final int MAX_ELEMENTS = 100_000;
+
     private static final String SCHEMA_INSTANCE = "http://www.w3.org/2001/XMLSchema-instance";
     private static final XMLInputFactory FACTORY = factory();
 
@@ -55,7 +56,8 @@ public final class XmlElement {
                 reader = FACTORY.createXMLStreamReader(new ByteArrayInputStream(document));
             }
             XmlElement found = read(reader);
-            if (!found.name.equals(root)) throw S3Error.MALFORMED_XML.failure("expected element " + root + ", got " + found.name);
+            if (!found.name.equals(root))
+                throw S3Error.MALFORMED_XML.failure("expected element " + root + ", got " + found.name);
             KnownElements.require(found);
             return found;
         } catch (XMLStreamException malformed) {
@@ -81,8 +83,9 @@ public final class XmlElement {
                 case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA -> {
                     if (!open.isEmpty()) open.peek().text.append(reader.getText());
                 }
-                case XMLStreamConstants.DTD, XMLStreamConstants.ENTITY_REFERENCE -> throw S3Error.MALFORMED_XML.failure();
-                default -> { }
+                case XMLStreamConstants.DTD, XMLStreamConstants.ENTITY_REFERENCE ->
+                    throw S3Error.MALFORMED_XML.failure();
+                default -> {}
             }
         }
         if (root == null) throw S3Error.MALFORMED_XML.failure();

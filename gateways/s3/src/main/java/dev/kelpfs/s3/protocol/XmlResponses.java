@@ -10,7 +10,8 @@ import java.util.Locale;
 public final class XmlResponses {
     private static final int MILLIS_DIGITS = 3;
     /** Twice as fast as a pattern-based formatter, which matters because every object in a listing has a timestamp. */
-    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().appendInstant(MILLIS_DIGITS).toFormatter(Locale.ROOT);
+    private static final DateTimeFormatter TIME =
+            new DateTimeFormatterBuilder().appendInstant(MILLIS_DIGITS).toFormatter(Locale.ROOT);
 
     private XmlResponses() {}
 

@@ -50,15 +50,22 @@ public final class AclHandlers {
     public Response putObjectAcl(S3Call call) throws IOException {
         AclRules rules = ObjectAttributes.rules(settings.bucket(call.bucket()));
         Entry object = objects.require(call.address(), call.version()).entry();
-        ByteString requested = requested(call, ObjectAttributes.owner(object), rules).toAttribute();
-        return objects.edit(call.address(), call.version(),
-                current -> current.toBuilder().putExtended(AccessControlList.ATTRIBUTE, requested).build()).describeVersion(Response.of(200));
+        ByteString requested =
+                requested(call, ObjectAttributes.owner(object), rules).toAttribute();
+        return objects.edit(
+                        call.address(),
+                        call.version(),
+                        current -> current.toBuilder()
+                                .putExtended(AccessControlList.ATTRIBUTE, requested)
+                                .build())
+                .describeVersion(Response.of(200));
     }
 
     private AccessControlList requested(S3Call call, String owner, AclRules rules) throws IOException {
         Optional<AccessControlList> inHeaders = acls.ofHeaders(call.request().headers(), owner, rules.bucketOwner());
         if (inHeaders.isPresent() && call.request().contentLength() != 0 && call.document().length > 0) {
-            throw S3Error.UNEXPECTED_CONTENT.failure("specify the ACL in either the headers or the body, not both; nothing was changed");
+            throw S3Error.UNEXPECTED_CONTENT.failure(
+                    "specify the ACL in either the headers or the body, not both; nothing was changed");
         }
         return rules.require(inHeaders.isPresent() ? inHeaders.get() : acls.ofDocument(call.document(), owner));
     }

@@ -51,8 +51,11 @@ public final class Authorizer {
     private static final Set<S3Operation> LISTINGS =
             Set.of(S3Operation.LIST_OBJECTS, S3Operation.LIST_OBJECTS_V2, S3Operation.LIST_OBJECT_VERSIONS);
 
-    private static final Set<S3Operation> BUCKET_CREATION_OPERATIONS = Set.of(S3Operation.CREATE_BUCKET, S3Operation.SET_UP_ACL,
-            S3Operation.SET_UP_OBJECT_LOCK, S3Operation.SET_UP_OWNERSHIP);
+    private static final Set<S3Operation> BUCKET_CREATION_OPERATIONS = Set.of(
+            S3Operation.CREATE_BUCKET,
+            S3Operation.SET_UP_ACL,
+            S3Operation.SET_UP_OBJECT_LOCK,
+            S3Operation.SET_UP_OWNERSHIP);
 
     private final ObjectTree objects;
     private final InstantSource clock;
@@ -67,7 +70,8 @@ public final class Authorizer {
      * @param isSecure tests whether a request arrived over TLS
      * @param identities supplies the current identities; called for every request by an owner
      */
-    public Authorizer(ObjectTree objects, InstantSource clock, Predicate<Request> isSecure, Supplier<Identities> identities) {
+    public Authorizer(
+            ObjectTree objects, InstantSource clock, Predicate<Request> isSecure, Supplier<Identities> identities) {
         this.identities = identities;
         this.objects = objects;
         this.isSecure = isSecure;
@@ -84,7 +88,8 @@ public final class Authorizer {
      *
      * @param isAnonymous whether the request is unsigned
      */
-    public Permissions of(Request request, QueryParameters parameters, RequestDocument body, Identity caller, boolean isAnonymous) {
+    public Permissions of(
+            Request request, QueryParameters parameters, RequestDocument body, Identity caller, boolean isAnonymous) {
         return of(request, request.headers(), parameters, body, caller, isAnonymous);
     }
 
@@ -94,50 +99,72 @@ public final class Authorizer {
      * @param headers the form fields that represent headers; policies are evaluated against these instead of the real
      *     ones
      */
-    public Permissions of(Request request, HttpHeaders headers, QueryParameters parameters, RequestDocument body, Identity caller,
+    public Permissions of(
+            Request request,
+            HttpHeaders headers,
+            QueryParameters parameters,
+            RequestDocument body,
+            Identity caller,
             boolean isAnonymous) {
         Permissions decisions = (operation, bucket, key) -> {
             Optional<Entry> entry = objects.findBucket(bucket);
-            if (entry.isEmpty() && !bucket.isEmpty() && !BUCKET_CREATION_OPERATIONS.contains(operation)) throw S3Error.NO_SUCH_BUCKET.failure();
+            if (entry.isEmpty() && !bucket.isEmpty() && !BUCKET_CREATION_OPERATIONS.contains(operation))
+                throw S3Error.NO_SUCH_BUCKET.failure();
             if (entry.isPresent() && !isExpectedOwner(request, operation, entry.get())) return false;
             if (operation == S3Operation.UPLOAD_ACL && grantsOnlyToOwner(headers, entry.orElseThrow())) return true;
             String path = LISTINGS.contains(operation) ? parameters.text("prefix") : key;
             if (!caller.isWithinActions(operation.action(), bucket, path)) return false;
-            ByteString policy = entry.map(found -> found.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
+            ByteString policy = entry.map(
+                            found -> found.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
                     .orElse(ByteString.EMPTY);
             String version = version(request, parameters, operation);
             Sent sent = new Sent(request, headers, parameters, body);
             RequestKeys keys = keys(sent, new RequestKeys.Caller(caller, isAnonymous), operation, bucket, key);
             Decision bucketResult = Decision.NONE;
             Decision callerDecision = Decision.NONE;
-            boolean isOtherAccount = entry.isPresent() && identities.get().isCrossAccount(caller, ObjectAttributes.owner(entry.get()));
+            boolean isOtherAccount =
+                    entry.isPresent() && identities.get().isCrossAccount(caller, ObjectAttributes.owner(entry.get()));
             boolean isForeign = isOtherAccount && !isAnonymous;
-            boolean hasPolicies = !policy.isEmpty() || !caller.policies().isEmpty() || !caller.principal().limits().isEmpty();
+            boolean hasPolicies = !policy.isEmpty()
+                    || !caller.policies().isEmpty()
+                    || !caller.principal().limits().isEmpty();
             if (!isAdminPolicyAccess(operation, caller) && hasPolicies) {
-                String resource = "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (key.isEmpty() ? "" : "/" + key);
+                String resource =
+                        "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (key.isEmpty() ? "" : "/" + key);
                 // Identity policies apply to the caller regardless of its names, so only a bucket policy needs them.
-                List<String> principals = policy.isEmpty() ? List.of() : identities.get().principals(caller, isAnonymous);
-                PolicyRequest policyRequest = new PolicyRequest(principals, operation.policyAction(), resource, keys::values);
-                boolean isAllowedAsOwner = isPolicyOperation(operation) && !isAnonymous && entry.isPresent()
+                List<String> principals =
+                        policy.isEmpty() ? List.of() : identities.get().principals(caller, isAnonymous);
+                PolicyRequest policyRequest =
+                        new PolicyRequest(principals, operation.policyAction(), resource, keys::values);
+                boolean isAllowedAsOwner = isPolicyOperation(operation)
+                        && !isAnonymous
+                        && entry.isPresent()
                         && isAllowedAsOwner(operation, entry.get(), key, version, caller, keys);
-                bucketResult = policy.isEmpty() || isAllowedAsOwner ? Decision.NONE
+                bucketResult = policy.isEmpty() || isAllowedAsOwner
+                        ? Decision.NONE
                         : decide(policy, entry.orElseThrow(), caller, isAnonymous, policyRequest);
                 callerDecision = caller.decide(policyRequest);
                 if (bucketResult == Decision.DENY || callerDecision == Decision.DENY) return false;
                 if (!caller.isWithinLimits(policyRequest)) {
                     // A bucket policy grant to the session itself, rather than to its role or user, is not limited by
                     // the session policy.
-                    PolicyRequest bySession = policyRequest.withPrincipals(caller.principal().ownNames());
-                    return bucketResult == Decision.ALLOW && !isForeign && !caller.principal().isUser()
+                    PolicyRequest bySession =
+                            policyRequest.withPrincipals(caller.principal().ownNames());
+                    return bucketResult == Decision.ALLOW
+                            && !isForeign
+                            && !caller.principal().isUser()
                             && decide(policy, entry.orElseThrow(), caller, isAnonymous, bySession) == Decision.ALLOW;
                 }
             }
             if (isForeign) {
-                boolean isAllowedByCaller = callerDecision == Decision.ALLOW || caller.isAllowed(operation.action(), bucket, path)
+                boolean isAllowedByCaller = callerDecision == Decision.ALLOW
+                        || caller.isAllowed(operation.action(), bucket, path)
                         || representsAccount(bucket, caller, keys);
-                return isAllowedByCaller && (bucketResult == Decision.ALLOW
-                        || isAllowedAsOwner(operation.ofLatest(), entry.orElseThrow(), key, version, caller, keys)
-                        || isGranted(operation.ofLatest(), entry.get(), key, version, caller, false));
+                return isAllowedByCaller
+                        && (bucketResult == Decision.ALLOW
+                                || isAllowedAsOwner(
+                                        operation.ofLatest(), entry.orElseThrow(), key, version, caller, keys)
+                                || isGranted(operation.ofLatest(), entry.get(), key, version, caller, false));
             }
             // Permissions that an operator grants to anonymous callers do not extend to the buckets of separate
             // accounts either.
@@ -162,16 +189,27 @@ public final class Authorizer {
 
             @Override
             public Reasons explain(S3Operation operation, String bucket, String key) throws IOException {
-                RequestKeys keys = keys(new Sent(request, headers, parameters, body), new RequestKeys.Caller(caller, isAnonymous),
-                        operation, bucket, key);
-                PolicyRequest policyRequest = new PolicyRequest(identities.get().principals(caller, isAnonymous), operation.policyAction(),
-                        "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (key.isEmpty() ? "" : "/" + key), keys::values);
+                RequestKeys keys = keys(
+                        new Sent(request, headers, parameters, body),
+                        new RequestKeys.Caller(caller, isAnonymous),
+                        operation,
+                        bucket,
+                        key);
+                PolicyRequest policyRequest = new PolicyRequest(
+                        identities.get().principals(caller, isAnonymous),
+                        operation.policyAction(),
+                        "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (key.isEmpty() ? "" : "/" + key),
+                        keys::values);
                 Optional<Entry> entry = objects.findBucket(bucket);
-                boolean isForeign = !isAnonymous && entry.isPresent()
+                boolean isForeign = !isAnonymous
+                        && entry.isPresent()
                         && identities.get().isCrossAccount(caller, ObjectAttributes.owner(entry.get()));
-                Optional<Policy> policy = entry.map(found -> found.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
-                        .filter(text -> !text.isEmpty()).map(text -> policies.get(text));
-                boolean canReadPolicy = policy.isPresent() && decisions.allow(S3Operation.GET_BUCKET_POLICY, bucket, "");
+                Optional<Policy> policy = entry.map(
+                                found -> found.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> policies.get(text));
+                boolean canReadPolicy =
+                        policy.isPresent() && decisions.allow(S3Operation.GET_BUCKET_POLICY, bucket, "");
                 return DenialReasons.of(caller, policyRequest, policy, canReadPolicy, isForeign);
             }
         };
@@ -179,17 +217,25 @@ public final class Authorizer {
 
     /** Returns the version that an operation targets, or an empty string for the latest. */
     private static String version(Request request, QueryParameters parameters, S3Operation operation) {
-        String named = isSource(request, operation) ? CopySource.version(request).orElse("") : parameters.text("versionId");
+        String named =
+                isSource(request, operation) ? CopySource.version(request).orElse("") : parameters.text("versionId");
         return operation.ofLatest() == operation ? "" : named;
     }
 
     private RequestKeys keys(Sent sent, RequestKeys.Caller caller, S3Operation operation, String bucket, String key) {
         String version = version(sent.request(), sent.parameters(), operation);
-        return new RequestKeys(sent, caller, clock.instant(), isSecure.test(sent.request()),
+        return new RequestKeys(
+                sent,
+                caller,
+                clock.instant(),
+                isSecure.test(sent.request()),
                 () -> tags(bucket, key, version),
-                () -> objects.findBucket(bucket).map(found -> BucketSettings.metadata(found).getTagsMap()).orElse(Map.of()),
+                () -> objects.findBucket(bucket)
+                        .map(found -> BucketSettings.metadata(found).getTagsMap())
+                        .orElse(Map.of()),
                 () -> operation.ofLatest() == S3Operation.PUT_OBJECT_TAGGING
-                        ? TagSet.parse(sent.body().bytes(), ObjectTags.MAX_TAGS) : Map.of());
+                        ? TagSet.parse(sent.body().bytes(), ObjectTags.MAX_TAGS)
+                        : Map.of());
     }
 
     /**
@@ -200,7 +246,8 @@ public final class Authorizer {
      * @param keys the request's condition keys, because a policy may allow bucket creation conditionally
      */
     private boolean isAllowedAsOwner(
-            S3Operation operation, Entry bucket, String key, String version, Identity caller, RequestKeys keys) throws IOException {
+            S3Operation operation, Entry bucket, String key, String version, Identity caller, RequestKeys keys)
+            throws IOException {
         if (!representsAccount(bucket.getName(), caller, keys)) return false;
         String account = caller.account().id();
         boolean ownsBucket = account.equals(ObjectAttributes.owner(bucket));
@@ -208,17 +255,25 @@ public final class Authorizer {
             case GET_OBJECT, GET_OBJECT_ATTRIBUTES, GET_OBJECT_ACL, PUT_OBJECT_ACL -> true;
             default -> false;
         };
-        if (!isObjectOperation || ObjectAttributes.rules(bucket).ownership() == ObjectOwnership.BUCKET_OWNER_ENFORCED) return ownsBucket;
-        return objects.find(new ObjectAddress(bucket.getName(), key), version).map(StoredObject::owner).filter(owner -> !owner.isEmpty())
-                .map(account::equals).orElse(ownsBucket);
+        if (!isObjectOperation || ObjectAttributes.rules(bucket).ownership() == ObjectOwnership.BUCKET_OWNER_ENFORCED)
+            return ownsBucket;
+        return objects.find(new ObjectAddress(bucket.getName(), key), version)
+                .map(StoredObject::owner)
+                .filter(owner -> !owner.isEmpty())
+                .map(account::equals)
+                .orElse(ownsBucket);
     }
 
     private boolean representsAccount(String bucket, Identity caller, RequestKeys keys) {
-        boolean hasNoPermissions = caller.grants().isEmpty() && caller.policies().isEmpty();
+        boolean hasNoPermissions =
+                caller.grants().isEmpty() && caller.policies().isEmpty();
         PolicyRequest creation = new PolicyRequest(
-                identities.get().principals(caller, false), S3Operation.CREATE_BUCKET.policyAction(),
-                "arn:aws:s3:::" + bucket, keys::values);
-        return identities.get().isWholeAccount(caller) && (hasNoPermissions || caller.decide(creation) == Decision.ALLOW);
+                identities.get().principals(caller, false),
+                S3Operation.CREATE_BUCKET.policyAction(),
+                "arn:aws:s3:::" + bucket,
+                keys::values);
+        return identities.get().isWholeAccount(caller)
+                && (hasNoPermissions || caller.decide(creation) == Decision.ALLOW);
     }
 
     /**
@@ -227,9 +282,11 @@ public final class Authorizer {
      */
     private static boolean grantsOnlyToOwner(HttpHeaders headers, Entry bucket) {
         String owner = "id=" + ObjectAttributes.owner(bucket);
-        return !headers.contains("x-amz-acl") && headers.entries().stream()
-                .filter(header -> header.getKey().regionMatches(true, 0, "x-amz-grant-", 0, "x-amz-grant-".length()))
-                .allMatch(header -> header.getValue().replace("\"", "").equals(owner));
+        return !headers.contains("x-amz-acl")
+                && headers.entries().stream()
+                        .filter(header ->
+                                header.getKey().regionMatches(true, 0, "x-amz-grant-", 0, "x-amz-grant-".length()))
+                        .allMatch(header -> header.getValue().replace("\"", "").equals(owner));
     }
 
     /**
@@ -251,7 +308,8 @@ public final class Authorizer {
      * Checks the expected bucket owner, which a client may specify to avoid storing data in another account's bucket.
      */
     private static boolean isExpectedOwner(Request request, S3Operation operation, Entry bucket) {
-        String header = isSource(request, operation) ? "x-amz-source-expected-bucket-owner" : "x-amz-expected-bucket-owner";
+        String header =
+                isSource(request, operation) ? "x-amz-source-expected-bucket-owner" : "x-amz-expected-bucket-owner";
         String expected = request.header(header).orElse("");
         return expected.isEmpty() || expected.equals(ObjectAttributes.owner(bucket));
     }
@@ -261,17 +319,24 @@ public final class Authorizer {
      * meaningless there.
      */
     private static boolean isSource(Request request, S3Operation operation) {
-        boolean isRead = operation.ofLatest() == S3Operation.GET_OBJECT || operation.ofLatest() == S3Operation.GET_OBJECT_TAGGING;
-        return isRead && request.method().equals(HttpMethod.PUT)
+        boolean isRead = operation.ofLatest() == S3Operation.GET_OBJECT
+                || operation.ofLatest() == S3Operation.GET_OBJECT_TAGGING;
+        return isRead
+                && request.method().equals(HttpMethod.PUT)
                 && request.headers().contains("x-amz-copy-source");
     }
 
-    private Decision decide(ByteString text, Entry bucket, Identity caller, boolean isAnonymous, PolicyRequest request) {
+    private Decision decide(
+            ByteString text, Entry bucket, Identity caller, boolean isAnonymous, PolicyRequest request) {
         if (policies.size() >= MAX_CACHED_POLICIES) policies.clear();
-        Policy policy = policies.computeIfAbsent(text, unknown -> Policy.stored(unknown.toStringUtf8(),
-                problem -> LOG.error("cannot parse the policy of bucket {}: {}", bucket.getName(), problem)));
+        Policy policy = policies.computeIfAbsent(
+                text,
+                unknown -> Policy.stored(
+                        unknown.toStringUtf8(),
+                        problem -> LOG.error("cannot parse the policy of bucket {}: {}", bucket.getName(), problem)));
         Decision decision = policy.decide(request);
-        boolean isRestricted = decision == Decision.ALLOW && policy.isPublic()
+        boolean isRestricted = decision == Decision.ALLOW
+                && policy.isPublic()
                 && ObjectAttributes.rules(bucket).block().has(Part.RESTRICT_PUBLIC_BUCKETS)
                 && (isAnonymous || !caller.account().id().equals(ObjectAttributes.owner(bucket)));
         return isRestricted ? Decision.NONE : decision;
@@ -280,24 +345,36 @@ public final class Authorizer {
     private Map<String, String> tags(String bucket, String key, String version) throws IOException {
         if (key.isEmpty()) return Map.of();
         return objects.find(new ObjectAddress(bucket, key), version)
-                .map(object -> ObjectTags.of(object.entry().getExtendedMap())).orElse(Map.of());
+                .map(object -> ObjectTags.of(object.entry().getExtendedMap()))
+                .orElse(Map.of());
     }
 
     private boolean isGranted(
-            S3Operation operation, Entry bucket, String key, String version, Identity caller, boolean isAnonymous) throws IOException {
+            S3Operation operation, Entry bucket, String key, String version, Identity caller, boolean isAnonymous)
+            throws IOException {
         Optional<AclPermission> bucketResult = switch (operation) {
             case LIST_OBJECTS, LIST_OBJECTS_V2, LIST_OBJECT_VERSIONS, HEAD_BUCKET, LIST_MULTIPART_UPLOADS ->
-                    Optional.of(AclPermission.READ);
-            case PUT_OBJECT, POST_OBJECT, COPY_OBJECT, DELETE_OBJECT, CREATE_MULTIPART_UPLOAD, UPLOAD_PART, UPLOAD_PART_COPY,
-                    COMPLETE_MULTIPART_UPLOAD, ABORT_MULTIPART_UPLOAD, LIST_PARTS, UPLOAD_ACL, UPLOAD_TAGS ->
-                    Optional.of(AclPermission.WRITE);
+                Optional.of(AclPermission.READ);
+            case PUT_OBJECT,
+                    POST_OBJECT,
+                    COPY_OBJECT,
+                    DELETE_OBJECT,
+                    CREATE_MULTIPART_UPLOAD,
+                    UPLOAD_PART,
+                    UPLOAD_PART_COPY,
+                    COMPLETE_MULTIPART_UPLOAD,
+                    ABORT_MULTIPART_UPLOAD,
+                    LIST_PARTS,
+                    UPLOAD_ACL,
+                    UPLOAD_TAGS -> Optional.of(AclPermission.WRITE);
             case GET_BUCKET_ACL -> Optional.of(AclPermission.READ_ACP);
             case PUT_BUCKET_ACL -> Optional.of(AclPermission.WRITE_ACP);
             default -> Optional.empty();
         };
         AclRules rules = ObjectAttributes.rules(bucket);
         if (bucketResult.isPresent()) {
-            return rules.effective(ObjectAttributes.acl(bucket)).allows(bucketResult.get(), caller.account(), isAnonymous);
+            return rules.effective(ObjectAttributes.acl(bucket))
+                    .allows(bucketResult.get(), caller.account(), isAnonymous);
         }
         Optional<AclPermission> objectPermission = switch (operation) {
             case GET_OBJECT -> Optional.of(AclPermission.READ);
@@ -309,7 +386,8 @@ public final class Authorizer {
         Optional<StoredObject> object = objects.find(new ObjectAddress(bucket.getName(), key), version);
         // A caller that may list the bucket may also learn that an object does not exist.
         if (object.isEmpty()) return isGranted(S3Operation.LIST_OBJECTS, bucket, "", "", caller, isAnonymous);
-        return rules.effective(ObjectAttributes.acl(object.get().entry())).allows(objectPermission.get(), caller.account(), isAnonymous);
+        return rules.effective(ObjectAttributes.acl(object.get().entry()))
+                .allows(objectPermission.get(), caller.account(), isAnonymous);
     }
 
     /** Supplies the tags of the target object, or those in the request. */

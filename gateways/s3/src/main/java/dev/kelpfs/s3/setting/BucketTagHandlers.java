@@ -20,7 +20,8 @@ public final class BucketTagHandlers {
     }
 
     public Response get(S3Call call) throws IOException {
-        Map<String, String> tags = BucketSettings.metadata(settings.bucket(call.bucket())).getTagsMap();
+        Map<String, String> tags =
+                BucketSettings.metadata(settings.bucket(call.bucket())).getTagsMap();
         if (tags.isEmpty()) throw S3Error.NO_SUCH_TAG_SET.failure();
         return XmlResponses.of(TagSet.document(tags));
     }

@@ -30,9 +30,14 @@ public final class CorsHandlers {
      */
     public CorsHandlers(BucketSettings settings, List<String> allowedOrigins) {
         this.settings = settings;
-        this.defaultRules = allowedOrigins.isEmpty() ? CORSConfiguration.getDefaultInstance()
-                : CORSConfiguration.newBuilder().addCorsRules(CORSRule.newBuilder()
-                        .addAllAllowedOrigins(allowedOrigins).addAllAllowedMethods(METHODS).addAllowedHeaders("*")).build();
+        this.defaultRules = allowedOrigins.isEmpty()
+                ? CORSConfiguration.getDefaultInstance()
+                : CORSConfiguration.newBuilder()
+                        .addCorsRules(CORSRule.newBuilder()
+                                .addAllAllowedOrigins(allowedOrigins)
+                                .addAllAllowedMethods(METHODS)
+                                .addAllowedHeaders("*"))
+                        .build();
     }
 
     public Response get(S3Call call) throws IOException {
@@ -59,14 +64,19 @@ public final class CorsHandlers {
         if (origin.isEmpty() || method.isEmpty()) {
             throw S3Error.BAD_REQUEST.failure("Insufficient information. Origin request header needed.");
         }
-        List<String> headers = Arrays.stream(request.header("access-control-request-headers").orElse("").split(","))
-                .map(String::strip).filter(name -> !name.isEmpty()).toList();
+        List<String> headers = Arrays.stream(request.header("access-control-request-headers")
+                        .orElse("")
+                        .split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
         CORSRule rule = CorsRules.find(rules(bucket), origin, method, headers)
                 .orElseThrow(() -> S3Error.ACCESS_DENIED.failure("CORSResponse: This CORS request is not allowed."));
         Response response = Response.of(200);
         describe(rule, origin).forEach(response::header);
         if (!headers.isEmpty()) response.header("Access-Control-Allow-Headers", String.join(", ", headers));
-        if (rule.getMaxAgeSeconds() > 0) response.header("Access-Control-Max-Age", Integer.toString(rule.getMaxAgeSeconds()));
+        if (rule.getMaxAgeSeconds() > 0)
+            response.header("Access-Control-Max-Age", Integer.toString(rule.getMaxAgeSeconds()));
         return response;
     }
 
@@ -75,9 +85,11 @@ public final class CorsHandlers {
         String origin = request.header("origin").orElse("");
         if (origin.isEmpty() || bucket.isEmpty()) return Map.of();
         // A non-browser client may declare the method it will use next, as in a preflight request.
-        String method = request.header("access-control-request-method").orElse(request.method().name());
+        String method = request.header("access-control-request-method")
+                .orElse(request.method().name());
         return CorsRules.find(rules(bucket), origin, method, List.of())
-                .map(rule -> describe(rule, origin)).orElse(Map.of());
+                .map(rule -> describe(rule, origin))
+                .orElse(Map.of());
     }
 
     private CORSConfiguration rules(String bucket) throws IOException {
@@ -95,7 +107,8 @@ public final class CorsHandlers {
         headers.put("Access-Control-Allow-Origin", allowsAnyOrigin ? "*" : origin);
         headers.put("Access-Control-Allow-Methods", String.join(", ", rule.getAllowedMethodsList()));
         if (!allowsAnyOrigin) headers.put("Access-Control-Allow-Credentials", "true");
-        if (rule.getExposeHeadersCount() > 0) headers.put("Access-Control-Expose-Headers", String.join(", ", rule.getExposeHeadersList()));
+        if (rule.getExposeHeadersCount() > 0)
+            headers.put("Access-Control-Expose-Headers", String.join(", ", rule.getExposeHeadersList()));
         headers.put("Vary", "Origin, Access-Control-Request-Headers, Access-Control-Request-Method");
         return headers;
     }

@@ -27,7 +27,8 @@ final class CorsRules {
     static CORSConfiguration parse(byte[] document) {
         List<XmlElement> rules = XmlElement.parse(document, "CORSConfiguration").children("CORSRule");
         if (rules.isEmpty() || rules.size() > MAX_RULES) {
-            throw S3Error.MALFORMED_XML.failure("a CORS configuration must have 1 to " + MAX_RULES + " rules, got " + rules.size());
+            throw S3Error.MALFORMED_XML.failure(
+                    "a CORS configuration must have 1 to " + MAX_RULES + " rules, got " + rules.size());
         }
         CORSConfiguration.Builder configuration = CORSConfiguration.newBuilder();
         for (XmlElement rule : rules) configuration.addCorsRules(rule(rule));
@@ -36,15 +37,18 @@ final class CorsRules {
 
     private static CORSRule rule(XmlElement element) {
         CORSRule.Builder rule = CORSRule.newBuilder()
-                .addAllAllowedOrigins(texts(element, "AllowedOrigin")).addAllAllowedMethods(texts(element, "AllowedMethod"))
-                .addAllAllowedHeaders(texts(element, "AllowedHeader")).addAllExposeHeaders(texts(element, "ExposeHeader"))
+                .addAllAllowedOrigins(texts(element, "AllowedOrigin"))
+                .addAllAllowedMethods(texts(element, "AllowedMethod"))
+                .addAllAllowedHeaders(texts(element, "AllowedHeader"))
+                .addAllExposeHeaders(texts(element, "ExposeHeader"))
                 .setId(element.text("ID"));
         if (rule.getAllowedOriginsCount() == 0 || rule.getAllowedMethodsCount() == 0) {
             throw S3Error.MALFORMED_XML.failure("a CORS rule requires an AllowedOrigin and an AllowedMethod");
         }
         for (String method : rule.getAllowedMethodsList()) {
             if (!METHODS.contains(method)) {
-                throw S3Error.INVALID_REQUEST.failure("Found unsupported HTTP method in CORS config. Unsupported method is " + method);
+                throw S3Error.INVALID_REQUEST.failure(
+                        "Found unsupported HTTP method in CORS config. Unsupported method is " + method);
             }
         }
         List<String> patterns = new ArrayList<>(rule.getAllowedOriginsList());
@@ -56,7 +60,8 @@ final class CorsRules {
         }
         String age = element.text("MaxAgeSeconds");
         if (!age.isEmpty()) {
-            if (!age.matches("[0-9]{1,9}")) throw S3Error.MALFORMED_XML.failure("MaxAgeSeconds must be a number of seconds, got " + age);
+            if (!age.matches("[0-9]{1,9}"))
+                throw S3Error.MALFORMED_XML.failure("MaxAgeSeconds must be a number of seconds, got " + age);
             rule.setMaxAgeSeconds(Integer.parseInt(age));
         }
         return rule.build();
@@ -86,9 +91,11 @@ final class CorsRules {
      *
      * @param headers the names of the headers that the page intends to send
      */
-    static Optional<CORSRule> find(CORSConfiguration configuration, String origin, String method, List<String> headers) {
+    static Optional<CORSRule> find(
+            CORSConfiguration configuration, String origin, String method, List<String> headers) {
         return configuration.getCorsRulesList().stream()
-                .filter(rule -> rule.getAllowedOriginsList().stream().anyMatch(pattern -> Wildcards.matches(pattern, origin)))
+                .filter(rule ->
+                        rule.getAllowedOriginsList().stream().anyMatch(pattern -> Wildcards.matches(pattern, origin)))
                 .filter(rule -> rule.getAllowedMethodsList().contains(method))
                 .filter(rule -> headers.stream().allMatch(header -> isAllowed(rule, header)))
                 .findFirst();
@@ -96,6 +103,7 @@ final class CorsRules {
 
     private static boolean isAllowed(CORSRule rule, String header) {
         return rule.getAllowedHeadersList().stream()
-                .anyMatch(pattern -> Wildcards.matches(pattern.toLowerCase(Locale.ROOT), header.toLowerCase(Locale.ROOT)));
+                .anyMatch(pattern ->
+                        Wildcards.matches(pattern.toLowerCase(Locale.ROOT), header.toLowerCase(Locale.ROOT)));
     }
 }

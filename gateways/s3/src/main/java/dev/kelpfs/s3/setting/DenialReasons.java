@@ -19,14 +19,22 @@ final class DenialReasons {
      * @param canReadPolicy whether the caller may read that policy
      * @param isForeign whether this is cross-account access, which both the caller and the bucket must allow
      */
-    static Reasons of(Identity caller, PolicyRequest request, Optional<Policy> bucketPolicy, boolean canReadPolicy, boolean isForeign) {
+    static Reasons of(
+            Identity caller,
+            PolicyRequest request,
+            Optional<Policy> bucketPolicy,
+            boolean canReadPolicy,
+            boolean isForeign) {
         Optional<Reason> own = caller.explain(request).filter(reason -> reason.decision() == Decision.DENY);
         if (own.isPresent()) {
             String full = " with an explicit deny: " + own.get();
             // Users may read their own policies, but a role's can belong to another account.
-            return new Reasons(full, caller.principal().isUser() ? full : " with an explicit deny in one of the session's policies");
+            return new Reasons(
+                    full,
+                    caller.principal().isUser() ? full : " with an explicit deny in one of the session's policies");
         }
-        Optional<Reason> denial = bucketPolicy.flatMap(policy -> policy.named("the bucket").explain(request))
+        Optional<Reason> denial = bucketPolicy
+                .flatMap(policy -> policy.named("the bucket").explain(request))
                 .filter(reason -> reason.decision() == Decision.DENY);
         if (denial.isPresent()) {
             String text = " with an explicit deny in the bucket policy";
@@ -35,7 +43,8 @@ final class DenialReasons {
         }
         if (!caller.isWithinLimits(request)) return same(" because no session policy allows it");
         boolean isAllowedByCaller = caller.explain(request).isPresent();
-        if (isForeign && isAllowedByCaller) return same(" because the bucket belongs to another account, which does not allow it");
+        if (isForeign && isAllowedByCaller)
+            return same(" because the bucket belongs to another account, which does not allow it");
         return same(" because no identity-based policy" + (isForeign ? "" : " or bucket policy") + " allows it");
     }
 

@@ -38,34 +38,50 @@ public final class EncryptionHandlers {
     }
 
     private Response get(S3Call call) throws IOException {
-        EncryptionConfiguration stored = BucketSettings.metadata(settings.bucket(call.bucket())).getEncryption();
+        EncryptionConfiguration stored =
+                BucketSettings.metadata(settings.bucket(call.bucket())).getEncryption();
         if (stored.getSseAlgorithm().isEmpty()) throw S3Error.NO_ENCRYPTION_CONFIGURATION.failure();
-        XmlWriter xml = XmlWriter.document(ROOT).open("Rule").open(DEFAULT).text("SSEAlgorithm", stored.getSseAlgorithm());
+        XmlWriter xml =
+                XmlWriter.document(ROOT).open("Rule").open(DEFAULT).text("SSEAlgorithm", stored.getSseAlgorithm());
         if (!stored.getKmsKeyId().isEmpty()) xml.text("KMSMasterKeyID", stored.getKmsKeyId());
-        return XmlResponses.of(xml.close().text("BucketKeyEnabled", Boolean.toString(stored.getBucketKeyEnabled())).close());
+        return XmlResponses.of(xml.close()
+                .text("BucketKeyEnabled", Boolean.toString(stored.getBucketKeyEnabled()))
+                .close());
     }
 
     private Response put(S3Call call) throws IOException {
         settings.bucket(call.bucket());
         List<XmlElement> rules = XmlElement.parse(call.document(), ROOT).children("Rule");
-        if (rules.size() != 1) throw S3Error.MALFORMED_XML.failure("a default encryption configuration must have exactly one Rule, got " + rules.size());
+        if (rules.size() != 1)
+            throw S3Error.MALFORMED_XML.failure(
+                    "a default encryption configuration must have exactly one Rule, got " + rules.size());
         XmlElement requested = rules.getFirst().child(DEFAULT).orElseThrow(S3Error.MALFORMED_XML::failure);
         String algorithm = requested.text("SSEAlgorithm");
         if (algorithm.isEmpty()) throw S3Error.MALFORMED_XML.failure("SSEAlgorithm is missing");
-        if (!Encryption.isSupported(algorithm)) throw S3Error.MALFORMED_XML.failure("SSEAlgorithm must be AES256 or aws:kms, got " + algorithm);
+        if (!Encryption.isSupported(algorithm))
+            throw S3Error.MALFORMED_XML.failure("SSEAlgorithm must be AES256 or aws:kms, got " + algorithm);
         String key = requested.text("KMSMasterKeyID");
         if (algorithm.equals("aws:kms")) {
             encryption.requireKey(key, call.bucket());
         } else if (!key.isEmpty()) {
-            throw S3Error.INVALID_ARGUMENT.failure("a KMSMasterKeyID is not applicable if the default sse algorithm is not aws:kms");
+            throw S3Error.INVALID_ARGUMENT.failure(
+                    "a KMSMasterKeyID is not applicable if the default sse algorithm is not aws:kms");
         }
-        List<XmlElement> blocked = rules.getFirst().child("BlockedEncryptionTypes").map(XmlElement::children).orElse(List.of());
+        List<XmlElement> blocked = rules.getFirst()
+                .child("BlockedEncryptionTypes")
+                .map(XmlElement::children)
+                .orElse(List.of());
         if (blocked.stream().anyMatch(type -> !type.text().equals("NONE"))) {
-            throw S3Error.NOT_IMPLEMENTED.failure("blocking SSE-C on a bucket is not supported yet; nothing was changed");
+            throw S3Error.NOT_IMPLEMENTED.failure(
+                    "blocking SSE-C on a bucket is not supported yet; nothing was changed");
         }
         boolean hasBucketKey = rules.getFirst().text("BucketKeyEnabled").equals("true");
-        settings.changeMetadata(call.bucket(), metadata -> metadata.setEncryption(
-                EncryptionConfiguration.newBuilder().setSseAlgorithm(algorithm).setKmsKeyId(key).setBucketKeyEnabled(hasBucketKey)));
+        settings.changeMetadata(
+                call.bucket(),
+                metadata -> metadata.setEncryption(EncryptionConfiguration.newBuilder()
+                        .setSseAlgorithm(algorithm)
+                        .setKmsKeyId(key)
+                        .setBucketKeyEnabled(hasBucketKey)));
         return Response.of(200);
     }
 

@@ -67,7 +67,8 @@ public final class FixedSettings {
 
     public Response putPayer(S3Call call) throws IOException {
         settings.bucket(call.bucket());
-        String payer = XmlElement.parse(call.document(), "RequestPaymentConfiguration").text("Payer");
+        String payer =
+                XmlElement.parse(call.document(), "RequestPaymentConfiguration").text("Payer");
         if (payer.equals("BucketOwner")) return Response.of(200);
         if (payer.equals("Requester")) throw S3Error.NOT_IMPLEMENTED.failure("Requester Pays is not supported");
         throw S3Error.MALFORMED_XML.failure();

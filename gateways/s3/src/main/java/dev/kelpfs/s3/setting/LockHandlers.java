@@ -56,8 +56,10 @@ public final class LockHandlers {
     /** Handles GetObjectRetention. */
     public Response retention(S3Call call) throws IOException {
         StoredObject version = version(call);
-        return version.describeVersion(XmlResponses.of(
-                ObjectLock.of(version.entry()).retention().orElseThrow(S3Error.NO_SUCH_OBJECT_LOCK::failure).document()));
+        return version.describeVersion(XmlResponses.of(ObjectLock.of(version.entry())
+                .retention()
+                .orElseThrow(S3Error.NO_SUCH_OBJECT_LOCK::failure)
+                .document()));
     }
 
     /** Handles PutObjectRetention. */
@@ -66,26 +68,32 @@ public final class LockHandlers {
         Optional<Retention> requested = Retention.parse(call.document(), clock.instant());
         boolean mayBypass = call.bypassesRetention(call.key());
         return objects.edit(call.address(), call.version(), entry -> {
-            ObjectLock current = ObjectLock.of(entry);
-            current.retention().ifPresent(each -> each.requireChange(requested, clock.instant(), mayBypass));
-            return new ObjectLock(requested, current.hold()).putInto(entry);
-        }).describeVersion(Response.of(200));
+                    ObjectLock current = ObjectLock.of(entry);
+                    current.retention().ifPresent(each -> each.requireChange(requested, clock.instant(), mayBypass));
+                    return new ObjectLock(requested, current.hold()).putInto(entry);
+                })
+                .describeVersion(Response.of(200));
     }
 
     /** Handles GetObjectLegalHold. */
     public Response hold(S3Call call) throws IOException {
         StoredObject version = version(call);
         boolean isOn = ObjectLock.of(version.entry()).hold().orElseThrow(S3Error.NO_SUCH_OBJECT_LOCK::failure);
-        return version.describeVersion(XmlResponses.of(XmlWriter.document("LegalHold").text("Status", isOn ? "ON" : "OFF")));
+        return version.describeVersion(
+                XmlResponses.of(XmlWriter.document("LegalHold").text("Status", isOn ? "ON" : "OFF")));
     }
 
     /** Handles PutObjectLegalHold. */
     public Response putHold(S3Call call) throws IOException {
         LockHeaders.requireLock(settings.bucket(call.bucket()));
         String status = XmlElement.parse(call.document(), "LegalHold").text("Status");
-        if (!status.equals("ON") && !status.equals("OFF")) throw S3Error.MALFORMED_XML.failure("Status must be ON or OFF");
-        return objects.edit(call.address(), call.version(),
-                entry -> new ObjectLock(ObjectLock.of(entry).retention(), Optional.of(status.equals("ON"))).putInto(entry))
+        if (!status.equals("ON") && !status.equals("OFF"))
+            throw S3Error.MALFORMED_XML.failure("Status must be ON or OFF");
+        return objects.edit(
+                        call.address(),
+                        call.version(),
+                        entry -> new ObjectLock(ObjectLock.of(entry).retention(), Optional.of(status.equals("ON")))
+                                .putInto(entry))
                 .describeVersion(Response.of(200));
     }
 

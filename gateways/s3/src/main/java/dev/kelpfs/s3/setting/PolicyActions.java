@@ -43,6 +43,8 @@ final class PolicyActions {
     private PolicyActions() {}
 
     private static Set<String> actions(String names) {
-        return Arrays.stream(names.strip().split("\\s+")).map(name -> "s3:" + name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        return Arrays.stream(names.strip().split("\\s+"))
+                .map(name -> "s3:" + name.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
     }
 }

@@ -43,15 +43,20 @@ public final class PolicyHandlers {
      */
     public Response status(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
-        boolean isPublic = ObjectAttributes.rules(bucket).effective(ObjectAttributes.acl(bucket)).isPublic()
-                || Policy.stored(stored(call).toStringUtf8(), loggedElsewhere -> { }).isPublic();
+        boolean isPublic = ObjectAttributes.rules(bucket)
+                        .effective(ObjectAttributes.acl(bucket))
+                        .isPublic()
+                || Policy.stored(stored(call).toStringUtf8(), loggedElsewhere -> {})
+                        .isPublic();
         return XmlResponses.of(XmlWriter.document("PolicyStatus").text("IsPublic", isPublic));
     }
 
     public Response put(S3Call call) throws IOException {
-        PublicAccessBlock block = PublicAccessBlock.stored(settings.bucket(call.bucket()).getExtendedMap());
+        PublicAccessBlock block =
+                PublicAccessBlock.stored(settings.bucket(call.bucket()).getExtendedMap());
         byte[] document = call.document();
-        if (document.length > MAX_BYTES) throw S3Error.MALFORMED_POLICY.failure("a bucket policy is limited to " + MAX_BYTES + " bytes");
+        if (document.length > MAX_BYTES)
+            throw S3Error.MALFORMED_POLICY.failure("a bucket policy is limited to " + MAX_BYTES + " bytes");
         try {
             Policy policy = Policy.parse(new String(document, StandardCharsets.UTF_8));
             policy.requireScopedTo(PolicyActions.ALL, "arn:aws:s3:::" + call.bucket());

@@ -42,13 +42,19 @@ public final class PublicAccessHandlers {
     }
 
     public Response ownership(S3Call call) throws IOException {
-        ObjectOwnership ownership = ObjectOwnership.stored(settings.bucket(call.bucket()).getExtendedMap())
+        ObjectOwnership ownership = ObjectOwnership.stored(
+                        settings.bucket(call.bucket()).getExtendedMap())
                 .orElseThrow(S3Error.NO_OWNERSHIP_CONTROLS::failure);
-        return XmlResponses.of(XmlWriter.document("OwnershipControls").open("Rule").text("ObjectOwnership", ownership.text()).close());
+        return XmlResponses.of(XmlWriter.document("OwnershipControls")
+                .open("Rule")
+                .text("ObjectOwnership", ownership.text())
+                .close());
     }
 
     public Response putOwnership(S3Call call) throws IOException {
-        XmlElement rule = XmlElement.parse(call.document(), "OwnershipControls").child("Rule").orElseThrow(S3Error.MALFORMED_XML::failure);
+        XmlElement rule = XmlElement.parse(call.document(), "OwnershipControls")
+                .child("Rule")
+                .orElseThrow(S3Error.MALFORMED_XML::failure);
         ObjectOwnership ownership = ObjectOwnership.of(rule.text("ObjectOwnership"));
         settings.change(call.bucket(), entry -> {
             AclRules.requireOwnership(ownership, ObjectAttributes.acl(entry.build()));

@@ -37,13 +37,28 @@ final class RequestKeys {
     private static final String RESOURCE_TAG = "s3:resourcetag/";
 
     /** The {@code s3:} keys that a request can have. */
-    private static final Set<String> KNOWN = Set.of("s3:authtype", "s3:signatureversion", "s3:signatureage", "s3:prefix", "s3:delimiter",
-            "s3:max-keys", "s3:versionid", "s3:requestobjecttagkeys", "s3:if-match", "s3:if-none-match", "s3:objectcreationoperation",
-            "s3:object-lock-mode", "s3:object-lock-retain-until-date", "s3:object-lock-legal-hold",
+    private static final Set<String> KNOWN = Set.of(
+            "s3:authtype",
+            "s3:signatureversion",
+            "s3:signatureage",
+            "s3:prefix",
+            "s3:delimiter",
+            "s3:max-keys",
+            "s3:versionid",
+            "s3:requestobjecttagkeys",
+            "s3:if-match",
+            "s3:if-none-match",
+            "s3:objectcreationoperation",
+            "s3:object-lock-mode",
+            "s3:object-lock-retain-until-date",
+            "s3:object-lock-legal-hold",
             "s3:object-lock-remaining-retention-days");
     /** Access point keys, which no request has because access points are not supported. */
     private static final Set<String> ACCESS_POINT_KEYS = Set.of(
-            "s3:dataaccesspointarn", "s3:dataaccesspointaccount", "s3:accesspointnetworkorigin", "s3:accessgrantsinstancearn");
+            "s3:dataaccesspointarn",
+            "s3:dataaccesspointaccount",
+            "s3:accesspointnetworkorigin",
+            "s3:accessgrantsinstancearn");
 
     private final Request request;
     private final HttpHeaders headers;
@@ -79,7 +94,12 @@ final class RequestKeys {
      * @param newTags the tags in the request body; those in the headers are added
      */
     RequestKeys(
-            Sent sent, Caller caller, Instant now, boolean isSecure, TagSource tags, TagSource bucketTags,
+            Sent sent,
+            Caller caller,
+            Instant now,
+            boolean isSecure,
+            TagSource tags,
+            TagSource bucketTags,
             TagSource newTags) {
         this.request = sent.request;
         this.headers = sent.headers;
@@ -115,10 +135,12 @@ final class RequestKeys {
             case "s3:if-match", "s3:if-none-match" -> header(key.substring(3));
             case "s3:objectcreationoperation" -> List.of(Boolean.toString(createsObject()));
             case "s3:authtype" -> authentication();
-            case "s3:signatureversion" -> authentication().isEmpty() ? List.of() : List.of(isVersion4() ? "AWS4-HMAC-SHA256" : "AWS");
+            case "s3:signatureversion" ->
+                authentication().isEmpty() ? List.of() : List.of(isVersion4() ? "AWS4-HMAC-SHA256" : "AWS");
             case "s3:signatureage" -> age();
             case "s3:object-lock-mode" -> objectLockValue(key, "retention", "Retention", "Mode");
-            case "s3:object-lock-retain-until-date" -> objectLockValue(key, "retention", "Retention", "RetainUntilDate");
+            case "s3:object-lock-retain-until-date" ->
+                objectLockValue(key, "retention", "Retention", "RetainUntilDate");
             case "s3:object-lock-legal-hold" -> objectLockValue(key, "legal-hold", "LegalHold", "Status");
             case "s3:object-lock-remaining-retention-days" -> remainingDays();
             default -> named(key);
@@ -132,18 +154,25 @@ final class RequestKeys {
      *     meaningless
      */
     static void requireKnown(String key) {
-        boolean isKnown = key.startsWith("aws:") || KNOWN.contains(key) || ACCESS_POINT_KEYS.contains(key)
-                || Stream.of("s3:x-amz-", "sts:", EXISTING_TAG, REQUEST_TAG, RESOURCE_TAG).anyMatch(key::startsWith);
+        boolean isKnown = key.startsWith("aws:")
+                || KNOWN.contains(key)
+                || ACCESS_POINT_KEYS.contains(key)
+                || Stream.of("s3:x-amz-", "sts:", EXISTING_TAG, REQUEST_TAG, RESOURCE_TAG)
+                        .anyMatch(key::startsWith);
         if (!isKnown) throw new IllegalArgumentException("Policy has an invalid condition key: " + key);
     }
 
     private boolean createsObject() {
         boolean isUpload = parameters.has("uploadId");
-        return (request.method().equals(HttpMethod.PUT) && !isUpload) || (request.method().equals(HttpMethod.POST) && (isUpload || isForm()));
+        return (request.method().equals(HttpMethod.PUT) && !isUpload)
+                || (request.method().equals(HttpMethod.POST) && (isUpload || isForm()));
     }
 
     private boolean isForm() {
-        return request.header("content-type").orElse("").toLowerCase(Locale.ROOT).startsWith("multipart/form-data");
+        return request.header("content-type")
+                .orElse("")
+                .toLowerCase(Locale.ROOT)
+                .startsWith("multipart/form-data");
     }
 
     private List<String> authentication() {
@@ -154,7 +183,8 @@ final class RequestKeys {
     }
 
     private boolean isVersion4() {
-        return parameters.has("X-Amz-Signature") || request.header("authorization").orElse("").startsWith("AWS4-")
+        return parameters.has("X-Amz-Signature")
+                || request.header("authorization").orElse("").startsWith("AWS4-")
                 || headers.contains("x-amz-algorithm");
     }
 
@@ -176,10 +206,12 @@ final class RequestKeys {
     /** Returns the remaining retention in days, rounded up. */
     private List<String> remainingDays() {
         try {
-            List<String> until = objectLockValue("s3:object-lock-retain-until-date", "retention", "Retention", "RetainUntilDate");
+            List<String> until =
+                    objectLockValue("s3:object-lock-retain-until-date", "retention", "Retention", "RetainUntilDate");
             if (until.isEmpty()) return List.of();
             Duration remaining = Duration.between(now, OffsetDateTime.parse(until.getFirst()));
-            return List.of(Long.toString(Math.ceilDiv(remaining.toMillis(), Duration.ofDays(1).toMillis())));
+            return List.of(Long.toString(
+                    Math.ceilDiv(remaining.toMillis(), Duration.ofDays(1).toMillis())));
         } catch (DateTimeParseException rejectedLater) {
             return List.of();
         }
@@ -189,7 +221,8 @@ final class RequestKeys {
     private List<String> age() {
         if (caller.isAnonymous) return List.of();
         try {
-            Instant signed = LocalDateTime.parse(parameters.text("X-Amz-Date"), SIGNED).toInstant(ZoneOffset.UTC);
+            Instant signed =
+                    LocalDateTime.parse(parameters.text("X-Amz-Date"), SIGNED).toInstant(ZoneOffset.UTC);
             return List.of(Long.toString(Duration.between(signed, now).toMillis()));
         } catch (DateTimeParseException notInUrl) {
             return List.of();
@@ -201,7 +234,9 @@ final class RequestKeys {
         if (key.startsWith(REQUEST_TAG)) return value(requestTags(), key.substring(REQUEST_TAG.length()));
         if (key.startsWith(RESOURCE_TAG)) {
             List<String> objectValues = value(read(tags), key.substring(RESOURCE_TAG.length()));
-            return objectValues.isEmpty() ? value(read(bucketTags), key.substring(RESOURCE_TAG.length())) : objectValues;
+            return objectValues.isEmpty()
+                    ? value(read(bucketTags), key.substring(RESOURCE_TAG.length()))
+                    : objectValues;
         }
         if (!key.startsWith(EXISTING_TAG)) return List.of();
         return value(read(tags), key.substring(EXISTING_TAG.length()));
@@ -214,7 +249,8 @@ final class RequestKeys {
 
     private Map<String, String> requestTags() {
         // A copy inherits the tags of its source, unless it replaces them.
-        boolean hasOwn = !headers.contains("x-amz-copy-source") || headers.get("x-amz-tagging-directive", "").equals("REPLACE");
+        boolean hasOwn = !headers.contains("x-amz-copy-source")
+                || headers.get("x-amz-tagging-directive", "").equals("REPLACE");
         QueryParameters tags = QueryParameters.parse(hasOwn ? headers.get("x-amz-tagging", "") : "");
         Map<String, String> all = new LinkedHashMap<>(read(newTags));
         tags.names().forEach(name -> all.put(name, tags.text(name)));

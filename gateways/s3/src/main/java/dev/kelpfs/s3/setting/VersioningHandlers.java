@@ -30,7 +30,8 @@ public final class VersioningHandlers {
         String status = configuration.text("Status");
         if (status.isEmpty()) throw S3Error.ILLEGAL_VERSIONING.failure();
         if (!status.equals(Versioning.ENABLED.status()) && !status.equals(Versioning.SUSPENDED.status())) {
-            throw S3Error.MALFORMED_XML.failure("Status must be Enabled or Suspended; versioning cannot be removed from a bucket");
+            throw S3Error.MALFORMED_XML.failure(
+                    "Status must be Enabled or Suspended; versioning cannot be removed from a bucket");
         }
         if (configuration.text("MfaDelete").equals("Enabled")) {
             throw S3Error.NOT_IMPLEMENTED.failure("MFA delete is not supported; use Object Lock instead");

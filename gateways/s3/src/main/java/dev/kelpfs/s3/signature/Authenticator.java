@@ -65,8 +65,10 @@ public final class Authenticator {
         }
         Optional<V4Signature> signature = V4Signature.of(request, parameters);
         if (signature.isEmpty()) {
-            Optional<Identity> sender = V2Signature.of(request, parameters).map(v2 -> signer(v2, request, address, parameters));
-            boolean isUnknown = sender.isEmpty() && !request.header("authorization").orElse("").isBlank();
+            Optional<Identity> sender =
+                    V2Signature.of(request, parameters).map(v2 -> signer(v2, request, address, parameters));
+            boolean isUnknown = sender.isEmpty()
+                    && !request.header("authorization").orElse("").isBlank();
             if (isUnknown) throw S3Error.INVALID_ARGUMENT.failure("Unsupported Authorization Type");
             return new Sender(sender, payload(declared, Optional.empty()));
         }
@@ -77,7 +79,9 @@ public final class Authenticator {
         String hash = payloadHash(request, parameters, signed);
         byte[] key = verify(request, parameters, signed, holder, hash);
         Optional<ChunkSignatures> chunks = hash.startsWith(STREAMING)
-                ? Optional.of(new ChunkSignatures(key, signed.time(), signed.scope().text(), signed.signature())) : Optional.empty();
+                ? Optional.of(
+                        new ChunkSignatures(key, signed.time(), signed.scope().text(), signed.signature()))
+                : Optional.empty();
         return new Sender(Optional.of(holder.identity()), payload(hash, chunks));
     }
 
@@ -103,7 +107,11 @@ public final class Authenticator {
         KeyHolder holder = holders.find(signed.scope().accessKeyId(), token);
         String hash = Hmac.sha256Hex(new String(body, StandardCharsets.ISO_8859_1));
         verify(request, parameters, signed, holder, hash);
-        return new ServiceSender(signed.scope().service(), Optional.of(holder.identity()), signed.scope().accessKeyId(), token);
+        return new ServiceSender(
+                signed.scope().service(),
+                Optional.of(holder.identity()),
+                signed.scope().accessKeyId(),
+                token);
     }
 
     private boolean isKnown(Request request, QueryParameters parameters) {
@@ -111,7 +119,9 @@ public final class Authenticator {
     }
 
     private static String sessionToken(Request request, QueryParameters parameters) {
-        return request.header(SESSION_TOKEN).or(() -> parameters.first("X-Amz-Security-Token")).or(() -> parameters.first(SESSION_TOKEN))
+        return request.header(SESSION_TOKEN)
+                .or(() -> parameters.first("X-Amz-Security-Token"))
+                .or(() -> parameters.first(SESSION_TOKEN))
                 .orElse("");
     }
 
@@ -121,23 +131,31 @@ public final class Authenticator {
      * @param hash the payload hash or its placeholder
      * @return the signing key
      */
-    private byte[] verify(Request request, QueryParameters parameters, V4Signature signed, KeyHolder holder, String hash) {
+    private byte[] verify(
+            Request request, QueryParameters parameters, V4Signature signed, KeyHolder holder, String hash) {
         signed.requireMatchingDate();
         requireSignedHeaders(request, signed);
         byte[] key = keys.of(signed.scope(), holder.key().secret());
         CanonicalRequest canonical = new CanonicalRequest(
                 request, CanonicalQuery.of(request.rawQuery(), parameters), signed.headers(), hash);
         boolean isValid = targets.match(request, isSigned(canonical, signed, key));
-        if (!isValid && parameters.names().stream().anyMatch(name -> parameters.all(name).size() > 1)) {
-            CanonicalRequest inOrder = new CanonicalRequest(
-                    request, CanonicalQuery.withValuesInOrder(parameters), signed.headers(), hash);
+        if (!isValid
+                && parameters.names().stream()
+                        .anyMatch(name -> parameters.all(name).size() > 1)) {
+            CanonicalRequest inOrder =
+                    new CanonicalRequest(request, CanonicalQuery.withValuesInOrder(parameters), signed.headers(), hash);
             isValid = targets.match(request, isSigned(inOrder, signed, key));
         }
         if (!isValid) {
-            String text = canonical.text(UriEncoding.encode(request.path(), true), request.header("host").orElse(""));
+            String text = canonical.text(
+                    UriEncoding.encode(request.path(), true),
+                    request.header("host").orElse(""));
             // Client developers can debug a mismatch by comparing these with their own values.
-            throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure().with("AWSAccessKeyId", signed.scope().accessKeyId())
-                    .with("StringToSign", signed.stringToSign(text)).with("SignatureProvided", signed.signature())
+            throw S3Error.SIGNATURE_DOES_NOT_MATCH
+                    .failure()
+                    .with("AWSAccessKeyId", signed.scope().accessKeyId())
+                    .with("StringToSign", signed.stringToSign(text))
+                    .with("SignatureProvided", signed.signature())
                     .with("CanonicalRequest", text);
         }
         holders.recordUse(holder);
@@ -159,13 +177,15 @@ public final class Authenticator {
     private static void requireOneSignature(Request request, QueryParameters parameters) {
         boolean isInUrl = parameters.has("X-Amz-Algorithm") || parameters.has("Signature");
         if (!isInUrl || request.header("authorization").orElse("").isBlank()) return;
-        throw S3Error.INVALID_ARGUMENT.failure("Only one auth mechanism allowed; only the X-Amz-Algorithm query parameter, "
-                + "Signature query string parameter or the Authorization header should be specified");
+        throw S3Error.INVALID_ARGUMENT.failure(
+                "Only one auth mechanism allowed; only the X-Amz-Algorithm query parameter, "
+                        + "Signature query string parameter or the Authorization header should be specified");
     }
 
     /** Returns the access key ID from any form of signature, or an empty string if there is none. */
     private static String accessKeyId(Request request, QueryParameters parameters) {
-        String inUrl = parameters.text("AWSAccessKeyId") + parameters.text("X-Amz-Credential").split("/", 2)[0];
+        String inUrl = parameters.text("AWSAccessKeyId")
+                + parameters.text("X-Amz-Credential").split("/", 2)[0];
         if (!inUrl.isEmpty()) return inUrl;
         Matcher inHeader = KEY_ID.matcher(request.header("authorization").orElse(""));
         return inHeader.find() ? inHeader.group(1) : "";
@@ -176,19 +196,26 @@ public final class Authenticator {
         if (signed.isInUrl() && !now.isBefore(signed.time())) throw expired(signed.time(), now);
         if (!signed.isInUrl()) requireWithinSkew(signed.time(), now);
         KeyHolder holder = holders.find(signed.accessKeyId(), sessionToken(request, parameters));
-        if (!signed.matches(holder.key().secret(), request, address, parameters)) throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure();
+        if (!signed.matches(holder.key().secret(), request, address, parameters))
+            throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure();
         holders.recordUse(holder);
         return holder.identity();
     }
 
     private static void requireWithinSkew(Instant signedAt, Instant now) {
         if (Duration.between(signedAt, now).abs().compareTo(MAX_SKEW) <= 0) return;
-        throw S3Error.REQUEST_TIME_TOO_SKEWED.failure("request signed at " + signedAt + " but received at " + now + "; synchronize the clocks")
-                .with("RequestTime", signedAt).with("ServerTime", now).with("MaxAllowedSkewMilliseconds", MAX_SKEW.toMillis());
+        throw S3Error.REQUEST_TIME_TOO_SKEWED
+                .failure("request signed at " + signedAt + " but received at " + now + "; synchronize the clocks")
+                .with("RequestTime", signedAt)
+                .with("ServerTime", now)
+                .with("MaxAllowedSkewMilliseconds", MAX_SKEW.toMillis());
     }
 
     private static S3Exception expired(Instant end, Instant now) {
-        return S3Error.ACCESS_DENIED.failure("Request has expired").with("Expires", end).with("ServerTime", now);
+        return S3Error.ACCESS_DENIED
+                .failure("Request has expired")
+                .with("Expires", end)
+                .with("ServerTime", now);
     }
 
     private void requireTime(V4Signature signed) {
@@ -212,8 +239,11 @@ public final class Authenticator {
         if (!HeaderNames.anyStartsWith(request.headers(), "x-amz-")) return;
         for (String name : request.headers().names()) {
             String lower = name.toLowerCase(Locale.ROOT);
-            if (!lower.startsWith("x-amz-") || lower.equals(CONTENT_HASH) || signed.headers().contains(lower)) continue;
-            throw S3Error.ACCESS_DENIED.failure("There were headers present in the request which were not signed: " + lower);
+            if (!lower.startsWith("x-amz-")
+                    || lower.equals(CONTENT_HASH)
+                    || signed.headers().contains(lower)) continue;
+            throw S3Error.ACCESS_DENIED.failure(
+                    "There were headers present in the request which were not signed: " + lower);
         }
     }
 
@@ -221,7 +251,9 @@ public final class Authenticator {
         if (signed.validity().isPresent()) {
             Optional<String> inQuery = parameters.first("X-Amz-Content-Sha256");
             if (inQuery.isPresent()) return inQuery.get();
-            return signed.headers().contains(CONTENT_HASH) ? request.header(CONTENT_HASH).orElse(UNSIGNED) : UNSIGNED;
+            return signed.headers().contains(CONTENT_HASH)
+                    ? request.header(CONTENT_HASH).orElse(UNSIGNED)
+                    : UNSIGNED;
         }
         return request.header(CONTENT_HASH).orElseGet(() -> {
             if (request.contentLength() == 0) return Hmac.sha256Hex("");
@@ -237,7 +269,9 @@ public final class Authenticator {
             case "STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER" -> new Payload.Chunked(signatures, true);
             default -> {
                 if (!declared.matches("[0-9a-fA-F]{64}")) {
-                    throw S3Error.INVALID_ARGUMENT.failure(CONTENT_HASH + " must be UNSIGNED-PAYLOAD, STREAMING-AWS4-HMAC-SHA256-PAYLOAD, a trailer variant, or" + " 64 hex digits; got " + declared);
+                    throw S3Error.INVALID_ARGUMENT.failure(CONTENT_HASH
+                            + " must be UNSIGNED-PAYLOAD, STREAMING-AWS4-HMAC-SHA256-PAYLOAD, a trailer variant, or"
+                            + " 64 hex digits; got " + declared);
                 }
                 yield new Payload.Plain(Optional.of(declared.toLowerCase(Locale.ROOT)));
             }

@@ -16,6 +16,7 @@ final class CanonicalQuery {
     private static final String SIGNATURE = "X-Amz-Signature";
     /** Hex digits in value order; clients use uppercase. */
     private static final String HEX = "0123456789ABCDEF";
+
     private static final int ESCAPE = 3;
 
     private CanonicalQuery() {}
@@ -52,7 +53,11 @@ final class CanonicalQuery {
         }
         StringBuilder query = new StringBuilder();
         sorted.forEach((name, values) -> {
-            for (String value : values) query.append(query.isEmpty() ? "" : "&").append(name).append('=').append(value);
+            for (String value : values)
+                query.append(query.isEmpty() ? "" : "&")
+                        .append(name)
+                        .append('=')
+                        .append(value);
         });
         return query.toString();
     }

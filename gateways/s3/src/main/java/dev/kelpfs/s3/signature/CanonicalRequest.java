@@ -31,14 +31,23 @@ final class CanonicalRequest {
      */
     String text(String path, String host) {
         StringBuilder out = new StringBuilder(512);
-        out.append(request.method().name()).append('\n').append(path).append('\n').append(query).append('\n');
+        out.append(request.method().name())
+                .append('\n')
+                .append(path)
+                .append('\n')
+                .append(query)
+                .append('\n');
         for (String name : signedHeaders) {
             out.append(name).append(':');
             if (name.equals("host")) out.append(host);
             else appendValues(out, request.headers().getAll(name));
             out.append('\n');
         }
-        return out.append('\n').append(String.join(";", signedHeaders)).append('\n').append(payloadHash).toString();
+        return out.append('\n')
+                .append(String.join(";", signedHeaders))
+                .append('\n')
+                .append(payloadHash)
+                .toString();
     }
 
     /** Appends the values, trimmed and with whitespace collapsed. */

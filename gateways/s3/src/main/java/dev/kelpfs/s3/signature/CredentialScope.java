@@ -21,7 +21,9 @@ record CredentialScope(String accessKeyId, String date, String region, String se
         int date = region < 0 ? -1 : text.lastIndexOf('/', region - 1);
         if (date < 1 || region - date - 1 != DATE_DIGITS) return Optional.empty();
         return Optional.of(new CredentialScope(
-                text.substring(0, date), text.substring(date + 1, region), text.substring(region + 1, service),
+                text.substring(0, date),
+                text.substring(date + 1, region),
+                text.substring(region + 1, service),
                 text.substring(service + 1, end)));
     }
 

@@ -30,7 +30,8 @@ public final class FormSignatures {
         String signature = field.apply(isVersion4 ? "x-amz-signature" : "signature");
         if (policy.isEmpty() && signature.isEmpty()) return Optional.empty();
         if (policy.isEmpty()) throw S3Error.ACCESS_DENIED.failure("the form has a signature but no policy");
-        if (signature.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure("Bucket POST must contain a field named 'signature'.");
+        if (signature.isEmpty())
+            throw S3Error.INVALID_ARGUMENT.failure("Bucket POST must contain a field named 'signature'.");
         return Optional.of(isVersion4 ? version4(policy, signature, field) : version2(policy, signature, field));
     }
 
@@ -45,7 +46,8 @@ public final class FormSignatures {
 
     private Identity version2(String policy, String signature, UnaryOperator<String> field) {
         String accessKeyId = field.apply("awsaccesskeyid");
-        if (accessKeyId.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure("Bucket POST must contain a field named 'AWSAccessKeyId'.");
+        if (accessKeyId.isEmpty())
+            throw S3Error.INVALID_ARGUMENT.failure("Bucket POST must contain a field named 'AWSAccessKeyId'.");
         KeyHolder holder = holders.find(accessKeyId, field.apply("x-amz-security-token"));
         if (Hmac.isSame(Hmac.sha1Base64(holder.key().secret(), policy), signature)) return used(holder);
         throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure();

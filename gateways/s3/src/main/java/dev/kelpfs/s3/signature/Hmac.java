@@ -17,6 +17,7 @@ final class Hmac {
      * mutated.
      */
     private static final Mac MAC = newMac();
+
     private static final MessageDigest SHA_256 = newSha256();
 
     private Hmac() {}
@@ -78,6 +79,7 @@ final class Hmac {
 
     /** Compares two strings in constant time. */
     static boolean isSame(String expected, String sent) {
-        return MessageDigest.isEqual(expected.getBytes(StandardCharsets.ISO_8859_1), sent.getBytes(StandardCharsets.ISO_8859_1));
+        return MessageDigest.isEqual(
+                expected.getBytes(StandardCharsets.ISO_8859_1), sent.getBytes(StandardCharsets.ISO_8859_1));
     }
 }

@@ -19,12 +19,19 @@ import java.util.regex.Pattern;
 public final class PresignedHeaders {
     /** Headers that describe one particular transfer, and are not restored. */
     private static final List<String> TRANSFER_HEADERS = List.of(
-            "x-amz-checksum-", "x-amz-content-sha256", "x-amz-date", "x-amz-decoded-content-length", "x-amz-sdk-", "x-amz-security-token",
-            "x-amz-trailer", "x-amz-user-agent");
+            "x-amz-checksum-",
+            "x-amz-content-sha256",
+            "x-amz-date",
+            "x-amz-decoded-content-length",
+            "x-amz-sdk-",
+            "x-amz-security-token",
+            "x-amz-trailer",
+            "x-amz-user-agent");
 
     /** Checksums of empty content. The JavaScript SDK signs one because it does not know the body. */
     private static final Set<String> EMPTY_CHECKSUMS = Set.of(
             "AAAAAA==", "AAAAAAAAAAA=", "2jmj7l5rSw0yVb/vlWAYkK/YBwk=", "47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=");
+
     private static final Pattern CHECKSUM = Pattern.compile("x-amz-checksum-(crc32|crc32c|crc64nvme|sha1|sha256)");
 
     private PresignedHeaders() {}
@@ -40,10 +47,14 @@ public final class PresignedHeaders {
         for (String name : parameters.names()) {
             // Content headers chosen by the URL's signer take precedence over those sent by the client that uses it.
             boolean isContentHeader = Subresources.isHeader(name, parameters);
-            if (!isContentHeader && (!isAmzHeader(name, parameters.text(name)) || request.headers().contains(name))) continue;
+            if (!isContentHeader
+                    && (!isAmzHeader(name, parameters.text(name))
+                            || request.headers().contains(name))) continue;
             // Header strings hold one character per byte.
-            String value = new String(parameters.text(name).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-            if (!Response.isHeaderName(name) || value.chars().anyMatch(character -> character < ' ' || character == 0x7f)) {
+            String value =
+                    new String(parameters.text(name).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+            if (!Response.isHeaderName(name)
+                    || value.chars().anyMatch(character -> character < ' ' || character == 0x7f)) {
                 throw S3Error.INVALID_ARGUMENT.failure("parameter " + name + " is not a valid header");
             }
             request.headers().set(name, value);
@@ -53,6 +64,8 @@ public final class PresignedHeaders {
     private static boolean isAmzHeader(String name, String value) {
         // The signature's own parameters start with an uppercase letter.
         if (!name.startsWith("x-amz-")) return false;
-        return CHECKSUM.matcher(name).matches() ? !EMPTY_CHECKSUMS.contains(value) : TRANSFER_HEADERS.stream().noneMatch(name::startsWith);
+        return CHECKSUM.matcher(name).matches()
+                ? !EMPTY_CHECKSUMS.contains(value)
+                : TRANSFER_HEADERS.stream().noneMatch(name::startsWith);
     }
 }

@@ -30,9 +30,12 @@ final class SignatureDates {
         Optional<Instant> standard = HttpDates.parse(text);
         if (standard.isPresent()) return standard;
         try {
-            return Optional.of(OffsetDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant());
+            return Optional.of(OffsetDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME)
+                    .toInstant());
         } catch (DateTimeParseException mismatch) {
-            return OBSOLETE_FORMATS.stream().flatMap(form -> parse(text, form).stream()).findFirst();
+            return OBSOLETE_FORMATS.stream()
+                    .flatMap(form -> parse(text, form).stream())
+                    .findFirst();
         }
     }
 

@@ -38,9 +38,12 @@ public record SignedTargets(String signedHost, BucketHosts buckets, Predicate<St
         // key.
         Set<String> paths = new LinkedHashSet<>(List.of(encoded, request.rawPath()));
         String prefix = BucketHosts.forwardedPrefix(request);
-        boolean usesPrefix = signedHost.isEmpty() && !prefix.isEmpty() && !isBucket.test(prefix.replaceFirst("^/", "").split("/", 2)[0]);
+        boolean usesPrefix = signedHost.isEmpty()
+                && !prefix.isEmpty()
+                && !isBucket.test(prefix.replaceFirst("^/", "").split("/", 2)[0]);
         if (usesPrefix) List.copyOf(paths).forEach(path -> paths.add(prefix + path));
-        Set<String> hosts = signedHost.isEmpty() ? hosts(host, first(request, "x-forwarded-host"), first(request, "x-forwarded-port"))
+        Set<String> hosts = signedHost.isEmpty()
+                ? hosts(host, first(request, "x-forwarded-host"), first(request, "x-forwarded-port"))
                 : new LinkedHashSet<>(List.of(signedHost, host));
         return hosts.stream().anyMatch(name -> paths.stream().anyMatch(path -> matches.test(name, path)));
     }

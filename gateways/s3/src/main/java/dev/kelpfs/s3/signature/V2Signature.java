@@ -33,11 +33,42 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
     private static final long MAX_EPOCH_SECOND = Instant.MAX.getEpochSecond();
     /** The parameters that SDKs sign. */
     private static final Set<String> SUBRESOURCES = Set.of(
-            "accelerate", "acl", "analytics", "cors", "defaultObjectAcl", "delete", "encryption", "inventory", "lifecycle", "location",
-            "logging", "metrics", "notification", "object-lock", "partNumber", "policy", "replication", "requestPayment", "restore",
-            "select", "select-type", "storageClass", "tagging", "torrent", "uploadId", "uploads", "versionId", "versioning", "versions",
-            "website", "response-cache-control", "response-content-disposition", "response-content-encoding",
-            "response-content-language", "response-content-type", "response-expires");
+            "accelerate",
+            "acl",
+            "analytics",
+            "cors",
+            "defaultObjectAcl",
+            "delete",
+            "encryption",
+            "inventory",
+            "lifecycle",
+            "location",
+            "logging",
+            "metrics",
+            "notification",
+            "object-lock",
+            "partNumber",
+            "policy",
+            "replication",
+            "requestPayment",
+            "restore",
+            "select",
+            "select-type",
+            "storageClass",
+            "tagging",
+            "torrent",
+            "uploadId",
+            "uploads",
+            "versionId",
+            "versioning",
+            "versions",
+            "website",
+            "response-cache-control",
+            "response-content-disposition",
+            "response-content-encoding",
+            "response-content-language",
+            "response-content-type",
+            "response-expires");
 
     /**
      * Parses a request's signature; returns empty if it has no Version 2 signature.
@@ -50,15 +81,22 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
         if (!header.startsWith(SCHEME)) return Optional.empty();
         int colon = header.lastIndexOf(':');
         if (colon <= SCHEME.length()) {
-            throw S3Error.INVALID_ARGUMENT.failure("AWS authorization header is invalid. Expected AwsAccessKeyId:signature");
+            throw S3Error.INVALID_ARGUMENT.failure(
+                    "AWS authorization header is invalid. Expected AwsAccessKeyId:signature");
         }
         // A client that cannot set Date sends x-amz-date instead, and signs an empty date line.
         Optional<String> amzDate = request.header("x-amz-date");
         String date = request.header("date").orElse("");
-        Instant time = SignatureDates.parse(amzDate.orElse(date)).filter(each -> !each.isBefore(Instant.EPOCH))
-                .orElseThrow(() -> S3Error.ACCESS_DENIED.failure("AWS authentication requires a valid Date or x-amz-date header"));
+        Instant time = SignatureDates.parse(amzDate.orElse(date))
+                .filter(each -> !each.isBefore(Instant.EPOCH))
+                .orElseThrow(() ->
+                        S3Error.ACCESS_DENIED.failure("AWS authentication requires a valid Date or x-amz-date header"));
         return Optional.of(new V2Signature(
-                header.substring(SCHEME.length(), colon), header.substring(colon + 1), amzDate.isPresent() ? "" : date, time, false));
+                header.substring(SCHEME.length(), colon),
+                header.substring(colon + 1),
+                amzDate.isPresent() ? "" : date,
+                time,
+                false));
     }
 
     private static V2Signature inUrl(QueryParameters parameters) {
@@ -91,13 +129,19 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
         List<String> paths = new ArrayList<>(List.of(path));
         // The Python SDK signs a bucket path with a trailing slash that it does not send.
         if (path.indexOf('/', 1) < 0) paths.add(path + "/");
-        return paths.stream().anyMatch(each -> Hmac.isSame(Hmac.sha1Base64(secret, head + each + resources), signature));
+        return paths.stream()
+                .anyMatch(each -> Hmac.isSame(Hmac.sha1Base64(secret, head + each + resources), signature));
     }
 
     /** Returns a header's value, which a presigned URL may carry in its query instead. */
     private String value(String header, Request request, QueryParameters parameters) {
-        return request.header(header).or(() -> parameters.names().stream().filter(name -> isInUrl && name.equalsIgnoreCase(header))
-                .findFirst().map(parameters::text)).orElse("").strip();
+        return request.header(header)
+                .or(() -> parameters.names().stream()
+                        .filter(name -> isInUrl && name.equalsIgnoreCase(header))
+                        .findFirst()
+                        .map(parameters::text))
+                .orElse("")
+                .strip();
     }
 
     private String amazonHeaders(Request request, QueryParameters parameters) {
@@ -105,14 +149,21 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
         for (String name : request.headers().names()) {
             String lower = name.toLowerCase(Locale.ROOT);
             if (lower.startsWith(AMAZON)) {
-                headers.put(lower, String.join(",", request.headers().getAll(name).stream().map(String::strip).toList()));
+                headers.put(
+                        lower,
+                        String.join(
+                                ",",
+                                request.headers().getAll(name).stream()
+                                        .map(String::strip)
+                                        .toList()));
             }
         }
         for (String name : isInUrl ? parameters.names() : Set.<String>of()) {
             if (name.startsWith(AMAZON)) headers.putIfAbsent(name, parameters.text(name));
         }
         StringBuilder text = new StringBuilder();
-        headers.forEach((name, value) -> text.append(name).append(':').append(value).append('\n'));
+        headers.forEach(
+                (name, value) -> text.append(name).append(':').append(value).append('\n'));
         return text.toString();
     }
 

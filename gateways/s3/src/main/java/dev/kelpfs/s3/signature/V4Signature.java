@@ -32,7 +32,12 @@ record V4Signature(
     private static final long MAX_SECONDS = Duration.ofDays(7).toSeconds();
     /** Required parameters of a presigned URL, in the order in which missing ones are reported. */
     private static final List<String> URL_PARAMETERS = List.of(
-            "X-Amz-Algorithm", "X-Amz-Credential", "X-Amz-Date", "X-Amz-Expires", "X-Amz-SignedHeaders", "X-Amz-Signature");
+            "X-Amz-Algorithm",
+            "X-Amz-Credential",
+            "X-Amz-Date",
+            "X-Amz-Expires",
+            "X-Amz-SignedHeaders",
+            "X-Amz-Signature");
 
     /**
      * Parses a request's signature; returns empty if it has no Version 4 signature.
@@ -40,25 +45,34 @@ record V4Signature(
      * @throws S3Exception if a component is missing or malformed
      */
     static Optional<V4Signature> of(Request request, QueryParameters parameters) {
-        if (parameters.has("X-Amz-Algorithm") || parameters.has("X-Amz-Signature")) return Optional.of(inUrl(parameters));
+        if (parameters.has("X-Amz-Algorithm") || parameters.has("X-Amz-Signature"))
+            return Optional.of(inUrl(parameters));
         String header = request.header("authorization").orElse("");
-        return header.startsWith(ALGORITHM) ? Optional.of(inHeader(header.substring(ALGORITHM.length()), request)) : Optional.empty();
+        return header.startsWith(ALGORITHM)
+                ? Optional.of(inHeader(header.substring(ALGORITHM.length()), request))
+                : Optional.empty();
     }
 
     private static V4Signature inHeader(String text, Request request) {
         Map<String, String> parts = new HashMap<>();
         for (String part : text.split(",")) {
             int equals = part.indexOf('=');
-            if (equals > 0) parts.put(part.substring(0, equals).strip(), part.substring(equals + 1).strip());
+            if (equals > 0)
+                parts.put(
+                        part.substring(0, equals).strip(),
+                        part.substring(equals + 1).strip());
         }
         String credential = parts.getOrDefault("Credential", "");
-        CredentialScope scope = CredentialScope.parse(credential).orElseThrow(() -> malformed(
-                "Credential must be <key id>/<yyyyMMdd>/<region>/s3/aws4_request, got \"" + credential + "\""));
+        CredentialScope scope = CredentialScope.parse(credential)
+                .orElseThrow(() -> malformed(
+                        "Credential must be <key id>/<yyyyMMdd>/<region>/s3/aws4_request, got \"" + credential + "\""));
         String headers = parts.getOrDefault("SignedHeaders", "");
         String signature = parts.getOrDefault("Signature", "");
         if (headers.isEmpty() || signature.isEmpty()) throw malformed("SignedHeaders and Signature are required");
-        String time = request.header("x-amz-date").or(() -> request.header("date").map(V4Signature::fromHttpDate))
-                .orElseThrow(() -> S3Error.ACCESS_DENIED.failure("AWS authentication requires a valid Date or x-amz-date header"));
+        String time = request.header("x-amz-date")
+                .or(() -> request.header("date").map(V4Signature::fromHttpDate))
+                .orElseThrow(() ->
+                        S3Error.ACCESS_DENIED.failure("AWS authentication requires a valid Date or x-amz-date header"));
         return new V4Signature(scope, time, names(headers), signature, Optional.empty());
     }
 
@@ -66,11 +80,15 @@ record V4Signature(
         for (String name : URL_PARAMETERS) {
             if (parameters.text(name).isEmpty()) throw invalidUrl(name + " is missing");
         }
-        if (!parameters.text("X-Amz-Algorithm").equals(ALGORITHM)) throw invalidUrl("X-Amz-Algorithm only supports " + ALGORITHM);
+        if (!parameters.text("X-Amz-Algorithm").equals(ALGORITHM))
+            throw invalidUrl("X-Amz-Algorithm only supports " + ALGORITHM);
         CredentialScope scope = CredentialScope.parse(parameters.text("X-Amz-Credential"))
                 .orElseThrow(() -> invalidUrl("X-Amz-Credential must be <key id>/<yyyyMMdd>/<region>/s3/aws4_request"));
         return new V4Signature(
-                scope, parameters.text("X-Amz-Date"), names(parameters.text("X-Amz-SignedHeaders")), parameters.text("X-Amz-Signature"),
+                scope,
+                parameters.text("X-Amz-Date"),
+                names(parameters.text("X-Amz-SignedHeaders")),
+                parameters.text("X-Amz-Signature"),
                 Optional.of(Duration.ofSeconds(seconds(parameters.text("X-Amz-Expires")))));
     }
 
@@ -82,7 +100,8 @@ record V4Signature(
             throw invalidUrl("X-Amz-Expires should be a number, got " + text);
         }
         if (seconds < 0) throw invalidUrl("X-Amz-Expires must be non-negative, got " + text);
-        if (seconds > MAX_SECONDS) throw invalidUrl("X-Amz-Expires must be at most a week (" + MAX_SECONDS + " seconds), got " + text);
+        if (seconds > MAX_SECONDS)
+            throw invalidUrl("X-Amz-Expires must be at most a week (" + MAX_SECONDS + " seconds), got " + text);
         return seconds;
     }
 
@@ -91,7 +110,9 @@ record V4Signature(
     }
 
     private static String fromHttpDate(String date) {
-        return SignatureDates.parse(date).map(instant -> TIME.format(instant.atOffset(ZoneOffset.UTC))).orElse(date);
+        return SignatureDates.parse(date)
+                .map(instant -> TIME.format(instant.atOffset(ZoneOffset.UTC)))
+                .orElse(date);
     }
 
     private static S3Exception malformed(String reason) {
@@ -110,7 +131,8 @@ record V4Signature(
     Instant instant() {
         try {
             if (time.length() == TIME_LENGTH && time.charAt(8) == 'T' && time.endsWith("Z")) {
-                return LocalDateTime.of(number(0, 4), number(4, 6), number(6, 8), number(9, 11), number(11, 13), number(13, 15))
+                return LocalDateTime.of(
+                                number(0, 4), number(4, 6), number(6, 8), number(9, 11), number(11, 13), number(13, 15))
                         .toInstant(ZoneOffset.UTC);
             }
         } catch (DateTimeException noTime) {
@@ -118,7 +140,8 @@ record V4Signature(
         }
         throw validity.isPresent()
                 ? invalidUrl("X-Amz-Date must be in the form yyyyMMdd'T'HHmmss'Z', got " + time)
-                : S3Error.ACCESS_DENIED.failure("AWS authentication requires a valid Date or x-amz-date header, got " + time);
+                : S3Error.ACCESS_DENIED.failure(
+                        "AWS authentication requires a valid Date or x-amz-date header, got " + time);
     }
 
     /**
@@ -153,7 +176,8 @@ record V4Signature(
      */
     void requireMatchingDate() {
         if (time.startsWith(scope.date())) return;
-        throw validity.isPresent() ? invalidUrl("the date in X-Amz-Credential does not match X-Amz-Date")
+        throw validity.isPresent()
+                ? invalidUrl("the date in X-Amz-Credential does not match X-Amz-Date")
                 : malformed("the date in Credential does not match the request date " + time);
     }
 

@@ -55,8 +55,10 @@ public final class BucketCacheTree extends ForwardingFileTree {
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
         if (!CACHE.isBound()) return super.change(paths, step);
         try {
-            return super.change(paths, changes ->
-                    ScopedValue.where(CACHE, new HashMap<>(2)).<T, IOException>call(() -> step.run(changes)));
+            return super.change(
+                    paths,
+                    changes ->
+                            ScopedValue.where(CACHE, new HashMap<>(2)).<T, IOException>call(() -> step.run(changes)));
         } finally {
             // The bucket itself may have changed.
             if (paths.stream().anyMatch(this::isBucket)) CACHE.get().clear();

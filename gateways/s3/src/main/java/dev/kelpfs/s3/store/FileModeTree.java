@@ -34,7 +34,9 @@ public final class FileModeTree extends ForwardingFileTree {
     private Entry withMode(EntryPath path, Entry entry) {
         boolean hasDefaultMode = entry.getAttributes().getFileMode() == DEFAULT_MODE;
         if (!hasDefaultMode || EntryMode.isDirectory(entry) || !path.isBelow(buckets())) return entry;
-        return entry.toBuilder().setAttributes(entry.getAttributes().toBuilder().setFileMode(permissions)).build();
+        return entry.toBuilder()
+                .setAttributes(entry.getAttributes().toBuilder().setFileMode(permissions))
+                .build();
     }
 
     private final class ModeChanges implements Changes {

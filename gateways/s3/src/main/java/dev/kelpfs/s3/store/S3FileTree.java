@@ -42,8 +42,12 @@ public final class S3FileTree extends ForwardingFileTree {
      */
     @Override
     public <P, T> T write(
-            EntryPath path, InputStream content, WriteSpec terms, ContentCommit.Preparation<P> preparation,
-            ContentCommit.Step<P, T, IOException> step) throws IOException {
+            EntryPath path,
+            InputStream content,
+            WriteSpec terms,
+            ContentCommit.Preparation<P> preparation,
+            ContentCommit.Step<P, T, IOException> step)
+            throws IOException {
         try {
             return super.write(path, content, terms, preparation, step);
         } catch (FilerException failed) {
@@ -94,7 +98,8 @@ public final class S3FileTree extends ForwardingFileTree {
             case BUSY -> S3Error.SLOW_DOWN.failure(reason);
             case READ_ONLY, WRITE_ONCE -> S3Error.ACCESS_DENIED.failure(reason);
             case NAME_TOO_LONG -> S3Error.KEY_TOO_LONG.failure(reason);
-            case ALREADY_EXISTS, IS_DIRECTORY, IS_FILE, NOT_EMPTY, PRECONDITION_FAILED, REJECTED -> S3Error.INVALID_REQUEST.failure(reason);
+            case ALREADY_EXISTS, IS_DIRECTORY, IS_FILE, NOT_EMPTY, PRECONDITION_FAILED, REJECTED ->
+                S3Error.INVALID_REQUEST.failure(reason);
             case NO_SPACE -> S3Error.SERVICE_UNAVAILABLE.failure("The cluster is out of space: " + reason);
             case UNREACHABLE, OUTCOME_UNKNOWN -> throw failed;
         };

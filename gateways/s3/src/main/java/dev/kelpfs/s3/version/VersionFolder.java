@@ -23,6 +23,7 @@ public record VersionFolder(Entry entry) {
 
     /** The attribute that holds a version's ID. */
     public static final String VERSION_ID = "Seaweed-X-Amz-Version-Id";
+
     public static final String DELETE_MARKER = "Seaweed-X-Amz-Delete-Marker";
     /** The attribute that records when a version became noncurrent, in nanoseconds since the epoch. */
     public static final String NONCURRENT_SINCE = "Seaweed-X-Amz-Noncurrent-Since-Ns";
@@ -36,15 +37,29 @@ public record VersionFolder(Entry entry) {
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
     /** Maps each directory attribute to the latest version's attribute that it mirrors. */
     private static final Map<String, String> MIRRORED_ATTRIBUTES = Map.of(
-            ID, VERSION_ID, LATEST + "ETag", "Seaweed-X-Amz-ETag", LATEST + "Owner", "Seaweed-X-Amz-Owner",
-            LATEST + "Storage-Class", "X-Amz-Storage-Class");
+            ID,
+            VERSION_ID,
+            LATEST + "ETag",
+            "Seaweed-X-Amz-ETag",
+            LATEST + "Owner",
+            "Seaweed-X-Amz-Owner",
+            LATEST + "Storage-Class",
+            "X-Amz-Storage-Class");
+
     private static final ByteString TRUE = ByteString.copyFromUtf8("true");
     private static final int MODE = EntryMode.DIRECTORY | 0770;
 
     /** Creates an empty versions directory. */
     public static VersionFolder create(FuseAttributes times) {
-        return new VersionFolder(Entry.newBuilder().setIsDirectory(true).setAttributes(times.toBuilder()
-                .clearMime().clearMd5().clearFileSize().clearInode().setFileMode(MODE)).build());
+        return new VersionFolder(Entry.newBuilder()
+                .setIsDirectory(true)
+                .setAttributes(times.toBuilder()
+                        .clearMime()
+                        .clearMd5()
+                        .clearFileSize()
+                        .clearInode()
+                        .setFileMode(MODE))
+                .build());
     }
 
     /** Returns the file name for a version. */
@@ -70,13 +85,19 @@ public record VersionFolder(Entry entry) {
     /** Returns the listing summary of the latest version, or empty if the version itself must be read. */
     public Optional<Entry> latest() {
         boolean isMarker = text(IS_MARKER).equals("true");
-        boolean isKnown = !latestName().isEmpty() && isNumber(text(SIZE)) && isNumber(text(TIME))
+        boolean isKnown = !latestName().isEmpty()
+                && isNumber(text(SIZE))
+                && isNumber(text(TIME))
                 && (isMarker || entry.containsExtended(LATEST + "ETag"));
         if (!isKnown) return Optional.empty();
-        Entry.Builder version = Entry.newBuilder().setName(latestName()).setAttributes(FuseAttributes.newBuilder()
-                .setFileSize(Long.parseLong(text(SIZE))).setMtime(Long.parseLong(text(TIME))));
+        Entry.Builder version = Entry.newBuilder()
+                .setName(latestName())
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileSize(Long.parseLong(text(SIZE)))
+                        .setMtime(Long.parseLong(text(TIME))));
         MIRRORED_ATTRIBUTES.forEach((folderAttribute, versionAttribute) -> {
-            if (entry.containsExtended(folderAttribute)) version.putExtended(versionAttribute, entry.getExtendedOrThrow(folderAttribute));
+            if (entry.containsExtended(folderAttribute))
+                version.putExtended(versionAttribute, entry.getExtendedOrThrow(folderAttribute));
         });
         if (isMarker) version.putExtended(DELETE_MARKER, TRUE);
         return Optional.of(version.build());
@@ -94,23 +115,28 @@ public record VersionFolder(Entry entry) {
     public VersionFolder withLatest(String fileName, Entry version, long bytes) {
         Entry.Builder changed = withoutLatest();
         MIRRORED_ATTRIBUTES.forEach((folderAttribute, versionAttribute) -> {
-            if (version.containsExtended(versionAttribute)) changed.putExtended(folderAttribute, version.getExtendedOrThrow(versionAttribute));
+            if (version.containsExtended(versionAttribute))
+                changed.putExtended(folderAttribute, version.getExtendedOrThrow(versionAttribute));
         });
         changed.putExtended(FILE_NAME, ByteString.copyFromUtf8(fileName))
                 .putExtended(SIZE, decimal(bytes))
                 .putExtended(TIME, decimal(version.getAttributes().getMtime()))
-                .putExtended(IS_MARKER, version.containsExtended(DELETE_MARKER) ? TRUE : ByteString.copyFromUtf8("false"));
+                .putExtended(
+                        IS_MARKER, version.containsExtended(DELETE_MARKER) ? TRUE : ByteString.copyFromUtf8("false"));
         return new VersionFolder(changed.build());
     }
 
     /** Returns a copy that marks the null version as the latest. */
     public VersionFolder withNullLatest() {
-        return new VersionFolder(withoutLatest().putExtended(NULL_IS_LATEST, TRUE).build());
+        return new VersionFolder(
+                withoutLatest().putExtended(NULL_IS_LATEST, TRUE).build());
     }
 
     private Entry.Builder withoutLatest() {
         Entry.Builder changed = entry.toBuilder().removeExtended(NULL_IS_LATEST);
-        entry.getExtendedMap().keySet().stream().filter(name -> name.startsWith(LATEST)).forEach(changed::removeExtended);
+        entry.getExtendedMap().keySet().stream()
+                .filter(name -> name.startsWith(LATEST))
+                .forEach(changed::removeExtended);
         return changed;
     }
 

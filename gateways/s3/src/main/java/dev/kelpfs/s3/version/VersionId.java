@@ -16,6 +16,7 @@ public final class VersionId {
 
     /** Until the year 2116, plain timestamps are below this value and reversed ones are above it. */
     private static final long FIRST_REVERSED = 0x4000000000000000L;
+
     private static final int TIME_DIGITS = 16;
     private static final Pattern ID = Pattern.compile("[0-9A-Za-z._+=-]{20,200}");
 

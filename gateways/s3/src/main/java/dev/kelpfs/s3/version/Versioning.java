@@ -38,14 +38,17 @@ public enum Versioning {
     public static Map<String, ByteString> atCreation(String lockEnabled) {
         if (lockEnabled.isEmpty() || lockEnabled.equalsIgnoreCase("false")) return Map.of();
         if (!lockEnabled.equalsIgnoreCase("true")) {
-            throw S3Error.INVALID_ARGUMENT.failure("x-amz-bucket-object-lock-enabled must be true or false, got " + lockEnabled);
+            throw S3Error.INVALID_ARGUMENT.failure(
+                    "x-amz-bucket-object-lock-enabled must be true or false, got " + lockEnabled);
         }
         ByteString enabled = ByteString.copyFromUtf8(ENABLED.status);
         return Map.of(ATTRIBUTE, enabled, LOCK_ATTRIBUTE, enabled);
     }
 
     public static Versioning of(Entry bucket) {
-        if (bucket.getExtendedOrDefault(LOCK_ATTRIBUTE, ByteString.EMPTY).toStringUtf8().equals(ENABLED.status)) return ENABLED;
+        if (bucket.getExtendedOrDefault(LOCK_ATTRIBUTE, ByteString.EMPTY)
+                .toStringUtf8()
+                .equals(ENABLED.status)) return ENABLED;
         String stored = bucket.getExtendedOrDefault(ATTRIBUTE, ByteString.EMPTY).toStringUtf8();
         if (stored.equals(ENABLED.status)) return ENABLED;
         return stored.isEmpty() ? OFF : SUSPENDED;

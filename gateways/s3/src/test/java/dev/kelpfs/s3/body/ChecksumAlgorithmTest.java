@@ -15,11 +15,15 @@ class ChecksumAlgorithmTest {
     /** Uses the check values from the CRC catalog and the SHA standards. */
     @ParameterizedTest
     @CsvSource({
-        "CRC32, cbf43926", "CRC32C, e3069283", "CRC64NVME, ae8b14860a799888", "SHA1, f7c3bc1d808e04732adf679965ccc34ca7ae3441",
+        "CRC32, cbf43926",
+        "CRC32C, e3069283",
+        "CRC64NVME, ae8b14860a799888",
+        "SHA1, f7c3bc1d808e04732adf679965ccc34ca7ae3441",
         "SHA256, 15e2b0d3c33891ebb0f1ef609ec419420c20e320ce94c65fbc8c3312448eb225"
     })
     void matchesStandardCheckValues(ChecksumAlgorithm algorithm, String expected) {
-        assertThat(HexFormat.of().formatHex(sum(algorithm, "123456789".getBytes(StandardCharsets.US_ASCII), 0, 9))).isEqualTo(expected);
+        assertThat(HexFormat.of().formatHex(sum(algorithm, "123456789".getBytes(StandardCharsets.US_ASCII), 0, 9)))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -44,7 +48,8 @@ class ChecksumAlgorithmTest {
         parts.add(new ObjectChecksum(ChecksumAlgorithm.CRC32, "y/Q5Jg==", false), 9);
 
         byte[] inner = HexFormat.of().parseHex("cbf43926");
-        String expected = Base64.getEncoder().encodeToString(sum(ChecksumAlgorithm.CRC32, inner, 0, inner.length)) + "-1";
+        String expected =
+                Base64.getEncoder().encodeToString(sum(ChecksumAlgorithm.CRC32, inner, 0, inner.length)) + "-1";
         assertThat(parts.result()).isEqualTo(new ObjectChecksum(ChecksumAlgorithm.CRC32, expected, true));
     }
 

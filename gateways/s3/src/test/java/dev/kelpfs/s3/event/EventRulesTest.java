@@ -22,7 +22,10 @@ class EventRulesTest {
     private static String rule(String arn, String event, String... filter) {
         StringBuilder rules = new StringBuilder();
         for (int i = 0; i < filter.length; i += 2) {
-            rules.append("<FilterRule><Name>").append(filter[i]).append("</Name><Value>").append(filter[i + 1])
+            rules.append("<FilterRule><Name>")
+                    .append(filter[i])
+                    .append("</Name><Value>")
+                    .append(filter[i + 1])
                     .append("</Value></FilterRule>");
         }
         return "<QueueConfiguration><Queue>" + arn + "</Queue><Event>" + event + "</Event><Filter><S3Key>" + rules
@@ -33,14 +36,17 @@ class EventRulesTest {
 
     @Test
     void matchesByEventTypeAndKey() {
-        EventRule rule = parse(rule(HOOK, "s3:ObjectCreated:*", "Prefix", "photos/", "suffix", ".jpg")).getFirst();
+        EventRule rule = parse(rule(HOOK, "s3:ObjectCreated:*", "Prefix", "photos/", "suffix", ".jpg"))
+                .getFirst();
 
-        assertThat(EventRules.document(List.of(rule))).contains("<Name>prefix</Name><Value>photos/</Value>", "<Name>suffix</Name>");
+        assertThat(EventRules.document(List.of(rule)))
+                .contains("<Name>prefix</Name><Value>photos/</Value>", "<Name>suffix</Name>");
         assertThat(rule.wants(EventType.COPY, "photos/a.jpg")).isTrue();
         assertThat(rule.wants(EventType.DELETION, "photos/a.jpg")).isFalse();
         assertThat(rule.wants(EventType.PUT, "photos/a.png")).isFalse();
         assertThat(rule.wants(EventType.PUT, "a/photos/a.jpg")).isFalse();
-        assertThat(parse(rule(HOOK, "s3:ObjectRemoved:Delete")).getFirst().wants(EventType.DELETE_MARKER, "a")).isFalse();
+        assertThat(parse(rule(HOOK, "s3:ObjectRemoved:Delete")).getFirst().wants(EventType.DELETE_MARKER, "a"))
+                .isFalse();
     }
 
     /** Tools compare the configuration they read back with the one they sent. */
@@ -52,8 +58,11 @@ class EventRulesTest {
         List<EventRule> again = EventRules.parse(EventRules.document(rules).getBytes(StandardCharsets.UTF_8));
 
         assertThat(again).isEqualTo(rules).hasSize(2);
-        assertThat(rules).filteredOn(rule -> rule.arn().equals(HOOK)).singleElement()
-                .satisfies(rule -> assertThat(rule.wants(EventType.PUT, " a&b/c")).isTrue());
+        assertThat(rules)
+                .filteredOn(rule -> rule.arn().equals(HOOK))
+                .singleElement()
+                .satisfies(
+                        rule -> assertThat(rule.wants(EventType.PUT, " a&b/c")).isTrue());
     }
 
     @Test
@@ -64,17 +73,22 @@ class EventRulesTest {
         assertRejected(rule(HOOK, "s3:ObjectCreated:*", "prefix", "a", "Prefix", "b"), "more than one prefix");
         assertRejected("<QueueConfiguration><Queue>" + HOOK + "</Queue></QueueConfiguration>", "at least one Event");
         assertRejected("<EventBridgeConfiguration/>", "EventBridge is not supported");
-        assertRejected("<QueueConfiguration><Queue>q</Queue><Events>e</Events></QueueConfiguration>", "cannot contain Events");
+        assertRejected(
+                "<QueueConfiguration><Queue>q</Queue><Events>e</Events></QueueConfiguration>", "cannot contain Events");
     }
 
     /** Two rules may match the same events only if they have different targets. */
     @Test
     void rejectsOverlappingRulesForSameTarget() {
         String photos = rule(HOOK, "s3:ObjectCreated:*", "prefix", "photos/");
-        assertRejected(photos + rule("arn:aws:sqs:eu:1:hook", "s3:ObjectCreated:Put", "prefix", "photos/2026/"), "overlap");
-        assertThat(parse(photos + rule(HOOK, "s3:ObjectCreated:*", "prefix", "films/"))).hasSize(2);
-        assertThat(parse(photos + rule(HOOK, "s3:ObjectRemoved:*", "prefix", "photos/"))).hasSize(2);
-        assertThat(parse(photos + rule("arn:minio:sqs::other:kafka", "s3:ObjectCreated:*"))).hasSize(2);
+        assertRejected(
+                photos + rule("arn:aws:sqs:eu:1:hook", "s3:ObjectCreated:Put", "prefix", "photos/2026/"), "overlap");
+        assertThat(parse(photos + rule(HOOK, "s3:ObjectCreated:*", "prefix", "films/")))
+                .hasSize(2);
+        assertThat(parse(photos + rule(HOOK, "s3:ObjectRemoved:*", "prefix", "photos/")))
+                .hasSize(2);
+        assertThat(parse(photos + rule("arn:minio:sqs::other:kafka", "s3:ObjectCreated:*")))
+                .hasSize(2);
     }
 
     private static void assertRejected(String rules, String reason) {

@@ -13,18 +13,33 @@ import org.junit.jupiter.api.Test;
 
 class ObjectChangesTest {
     private static List<EventType> events(Entry old, Entry now) {
-        return new ObjectChanges(EntryPath.parse("/buckets")).of(SubscribeMetadataResponse.newBuilder().setDirectory("/buckets/logs")
-                .setTsNs(1).setEventNotification(EventNotification.newBuilder().setOldEntry(old).setNewEntry(now)).build())
-                .stream().map(ObjectEvent::type).toList();
+        return new ObjectChanges(EntryPath.parse("/buckets"))
+                        .of(SubscribeMetadataResponse.newBuilder()
+                                .setDirectory("/buckets/logs")
+                                .setTsNs(1)
+                                .setEventNotification(EventNotification.newBuilder()
+                                        .setOldEntry(old)
+                                        .setNewEntry(now))
+                                .build())
+                        .stream()
+                        .map(ObjectEvent::type)
+                        .toList();
     }
 
     /** Returns a file entry with the given chunk ids. */
     private static Entry file(int bytes, String... chunks) {
-        Entry.Builder file = Entry.newBuilder().setName("a.log")
-                .setAttributes(FuseAttributes.newBuilder().setMtime(7).setFileSize(bytes).setFileMode(0600));
+        Entry.Builder file = Entry.newBuilder()
+                .setName("a.log")
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setMtime(7)
+                        .setFileSize(bytes)
+                        .setFileMode(0600));
         int each = bytes / chunks.length;
         for (int i = 0; i < chunks.length; i++) {
-            file.addChunks(FileChunk.newBuilder().setFileId(chunks[i]).setOffset((long) i * each).setSize(each));
+            file.addChunks(FileChunk.newBuilder()
+                    .setFileId(chunks[i])
+                    .setOffset((long) i * each)
+                    .setSize(each));
         }
         return file.build();
     }
@@ -33,6 +48,8 @@ class ObjectChangesTest {
     @Test
     void appendWithinSameSecondEmitsEvent() {
         assertThat(events(file(10, "1,1"), file(20, "1,1", "1,2"))).containsExactly(EventType.PUT);
-        assertThat(events(file(20, "1,1", "1,2"), file(20, "1,3"))).as("the filer merged two chunks").isEmpty();
+        assertThat(events(file(20, "1,1", "1,2"), file(20, "1,3")))
+                .as("the filer merged two chunks")
+                .isEmpty();
     }
 }

@@ -44,7 +44,8 @@ class KmsSettingsTest {
 
     @Test
     void readsTokenFromFile() throws Exception {
-        KmsSettings settings = settings("type=vault address=https://bao:8200/ transit_path=/team/transit/ token_file=/run/token")
+        KmsSettings settings = settings(
+                        "type=vault address=https://bao:8200/ transit_path=/team/transit/ token_file=/run/token")
                 .orElseThrow();
         assertThat(settings).hasToString("KmsSettings[https://bao:8200/v1/team/transit]");
         assertThat(settings.credentials().secret().read()).isEqualTo("s.1");
@@ -57,26 +58,34 @@ class KmsSettingsTest {
         assertThat(KmsSection.read("""
                 {"identities": [], "kms": {"default_provider": "openbao", "providers": {"openbao": {"type": "openbao",
                   "address": "http://localhost:8200", "token": "root", "cache_enabled": true, "request_timeout": 30}}}}""", FILES))
-                .map(KmsSettings::timeout).map(time -> time.toSeconds()).contains(30L);
+                .map(KmsSettings::timeout)
+                .map(time -> time.toSeconds())
+                .contains(30L);
         assertThat(KmsSection.read("{\"identities\": []}", FILES)).isEmpty();
         assertThatThrownBy(() -> KmsSection.read("{\"kms\": {\"buckets\": {\"a\": {\"provider\": \"b\"}}}}", FILES))
-                .isInstanceOf(ConfigurationException.class).hasMessageContaining("kms.buckets");
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("kms.buckets");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "type=aws address=https://bao token=a|type must be openbao, vault or server",
-        "type=openbao token=a|address must be a URL",
-        "type=openbao address=https://bao|token_file",
-        "type=openbao address=https://bao token=a token_file=/run/token|token_file",
-        "type=openbao address=https://bao role_id=a|secret_id_file",
-        "type=openbao address=http://bao token=a ca_cert=/ca|use https://",
-        "type=openbao address=https://bao token=a ca_cert=/ca|/ca",
-        "type=openbao address=https://bao token=a transit_path=../sys|transit_path",
-        "type=openbao address=https://bao token=a default_key=a/b|default_key",
-        "type=openbao address=https://bao token=a request_timeout=0|request_timeout"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "type=aws address=https://bao token=a|type must be openbao, vault or server",
+                "type=openbao token=a|address must be a URL",
+                "type=openbao address=https://bao|token_file",
+                "type=openbao address=https://bao token=a token_file=/run/token|token_file",
+                "type=openbao address=https://bao role_id=a|secret_id_file",
+                "type=openbao address=http://bao token=a ca_cert=/ca|use https://",
+                "type=openbao address=https://bao token=a ca_cert=/ca|/ca",
+                "type=openbao address=https://bao token=a transit_path=../sys|transit_path",
+                "type=openbao address=https://bao token=a default_key=a/b|default_key",
+                "type=openbao address=https://bao token=a request_timeout=0|request_timeout"
+            })
     void rejectsInvalidSettings(String settings, String reason) {
-        assertThatThrownBy(() -> settings(settings)).isInstanceOf(ConfigurationException.class).hasMessageContaining(reason);
+        assertThatThrownBy(() -> settings(settings))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining(reason);
     }
 
     @Test
@@ -98,12 +107,15 @@ class KmsSettingsTest {
     void timesOutOnUnresponsiveKms() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor()) {
-            KmsSettings settings = settings("type=openbao token=a request_timeout=1 address=http://127.0.0.1:" + silent.getLocalPort())
+            KmsSettings settings = settings(
+                            "type=openbao token=a request_timeout=1 address=http://127.0.0.1:" + silent.getLocalPort())
                     .orElseThrow();
             try (KeyManagement keys = KeyManagement.start(settings, Ticker.system())) {
                 List<Callable<DataKey>> all = Collections.nCopies(100, () -> keys.create("a"));
-                assertThat(requests.invokeAll(all)).extracting(Future::exceptionNow).allSatisfy(
-                        rejected -> assertThat(((S3Exception) rejected).status()).isEqualTo(503));
+                assertThat(requests.invokeAll(all))
+                        .extracting(Future::exceptionNow)
+                        .allSatisfy(rejected ->
+                                assertThat(((S3Exception) rejected).status()).isEqualTo(503));
             }
         }
     }

@@ -18,8 +18,8 @@ class DeliveryTest {
     @Test
     void backsOffWhenFilerRejectsRequests() throws Exception {
         AtomicInteger calls = new AtomicInteger();
-        FileTree rejecting = (FileTree) Proxy.newProxyInstance(FileTree.class.getClassLoader(), new Class<?>[] {FileTree.class},
-                (proxy, method, arguments) -> {
+        FileTree rejecting = (FileTree) Proxy.newProxyInstance(
+                FileTree.class.getClassLoader(), new Class<?>[] {FileTree.class}, (proxy, method, arguments) -> {
                     calls.incrementAndGet();
                     throw new IOException("this filer is rejecting writes");
                 });
@@ -36,7 +36,8 @@ class DeliveryTest {
                 new CountDownLatch(1).await();
             }
         };
-        try (Delivery _ = new Delivery(new TargetDefinition("hook", Map.of(), 0), EventTargets.NONE, rejecting, "gateway", ticker)) {
+        try (Delivery _ = new Delivery(
+                new TargetDefinition("hook", Map.of(), 0), EventTargets.NONE, rejecting, "gateway", ticker)) {
             Await.until("delivery backs off", Await.MAX_TIMEOUT, () -> pause.getCount() == 0);
             assertThat(calls).hasValue(1);
         }

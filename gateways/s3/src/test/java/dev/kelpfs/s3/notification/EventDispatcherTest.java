@@ -43,7 +43,10 @@ class EventDispatcherTest {
                 try {
                     if (key.equals("b")) {
                         otherStarted.countDown();
-                        Await.until("the first message has failed", Await.MAX_TIMEOUT, () -> !running.join().problem().isEmpty());
+                        Await.until(
+                                "the first message has failed",
+                                Await.MAX_TIMEOUT,
+                                () -> !running.join().problem().isEmpty());
                     } else if (isGone.getAndSet(false)) {
                         otherStarted.await();
                         throw new GoneException("410");

@@ -14,8 +14,15 @@ class EncodedWordTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"=?UTF-8?B?S8O2bG4=?=, K\u00c3\u00b6ln", "=?iso-8859-1?q?K=F6ln?=, K\u00c3\u00b6ln", "=?UTF-8?Q?a_b?= =?UTF-8?Q?c?=, a bc",
-        "=?UTF-8?Q?a?= b, a b", "=?none?Q?a?=, =?none?Q?a?=", "=?UTF-8?B?CgA=?=, =?UTF-8?B?CgA=?=", "a=?b, a=?b"})
+    @CsvSource({
+        "=?UTF-8?B?S8O2bG4=?=, K\u00c3\u00b6ln",
+        "=?iso-8859-1?q?K=F6ln?=, K\u00c3\u00b6ln",
+        "=?UTF-8?Q?a_b?= =?UTF-8?Q?c?=, a bc",
+        "=?UTF-8?Q?a?= b, a b",
+        "=?none?Q?a?=, =?none?Q?a?=",
+        "=?UTF-8?B?CgA=?=, =?UTF-8?B?CgA=?=",
+        "a=?b, a=?b"
+    })
     void decodesEncodedWords(String sent, String stored) {
         assertThat(EncodedWord.decode(sent)).isEqualTo(stored);
     }

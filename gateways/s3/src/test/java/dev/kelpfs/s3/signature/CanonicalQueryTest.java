@@ -12,8 +12,31 @@ class CanonicalQueryTest {
      * Query fragments, chosen so that random combinations are often sorted, contain duplicates, or use different
      * encodings.
      */
-    private static final String[] PIECES = {"a", "b", "=", "=", "&", "&", "X-Amz-Signature", "X-Amz-Date", "%2F", "%2f", "/", "+", "%20",
-            "%41", "%7E", "~", "%C3%A9", "%FF", "%00", ";", "-", "é"};
+    private static final String[] PIECES = {
+        "a",
+        "b",
+        "=",
+        "=",
+        "&",
+        "&",
+        "X-Amz-Signature",
+        "X-Amz-Date",
+        "%2F",
+        "%2f",
+        "/",
+        "+",
+        "%20",
+        "%41",
+        "%7E",
+        "~",
+        "%C3%A9",
+        "%FF",
+        "%00",
+        ";",
+        "-",
+        "é"
+    };
+
     private static final int ROUNDS = 200_000;
 
     @Test
@@ -26,15 +49,18 @@ class CanonicalQueryTest {
             String sent = CanonicalQuery.asSent(query.toString());
             if (sent == null) continue;
             taken++;
-            assertThat(sent).as("query %s", query).isEqualTo(CanonicalQuery.build(QueryParameters.parse(query.toString())));
+            assertThat(sent)
+                    .as("query %s", query)
+                    .isEqualTo(CanonicalQuery.build(QueryParameters.parse(query.toString())));
         }
         assertThat(taken).isGreaterThan(ROUNDS / 100);
     }
 
     @Test
     void presignedQueryUsesFastPath() {
-        String signed = "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=AKID%2F20261222%2Fus-east-1%2Fs3%2Faws4_request"
-                + "&X-Amz-Date=20261222T000000Z&X-Amz-Expires=60&X-Amz-SignedHeaders=host";
+        String signed =
+                "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=AKID%2F20261222%2Fus-east-1%2Fs3%2Faws4_request"
+                        + "&X-Amz-Date=20261222T000000Z&X-Amz-Expires=60&X-Amz-SignedHeaders=host";
         assertThat(CanonicalQuery.asSent(signed + "&X-Amz-Signature=0a")).isEqualTo(signed);
         assertThat(CanonicalQuery.asSent("X-Amz-Signature=0a&" + signed)).isEqualTo(signed);
         assertThat(CanonicalQuery.asSent("X-Amz-Signature=0a")).isEmpty();

@@ -43,13 +43,15 @@ public final class HostKeys {
     public static List<KeyPair> parse(String name, String text) throws IOException {
         List<KeyPair> keys = new ArrayList<>();
         try (InputStream in = new ByteArrayInputStream(text.getBytes(UTF_8))) {
-            Iterable<KeyPair> found =
-                    SecurityUtils.loadKeyPairIdentities(null, NamedResource.ofName(name), in, FilePasswordProvider.EMPTY);
+            Iterable<KeyPair> found = SecurityUtils.loadKeyPairIdentities(
+                    null, NamedResource.ofName(name), in, FilePasswordProvider.EMPTY);
             if (found != null) found.forEach(keys::add);
         } catch (GeneralSecurityException | IOException invalid) {
             throw new IOException(name + " is not a usable private key: " + invalid.getMessage(), invalid);
         }
-        if (keys.isEmpty()) throw new IOException(name + " contains no private key; expected PEM or OpenSSH format, without a passphrase");
+        if (keys.isEmpty())
+            throw new IOException(
+                    name + " contains no private key; expected PEM or OpenSSH format, without a passphrase");
         return keys;
     }
 
@@ -60,14 +62,19 @@ public final class HostKeys {
     public static List<KeyPair> stored(FileTree files, InstantSource clock) throws IOException {
         try {
             Optional<Entry> known = files.find(FILE);
-            Entry file = known.isPresent() ? known.get() : create(files, clock.instant().getEpochSecond());
+            Entry file = known.isPresent()
+                    ? known.get()
+                    : create(files, clock.instant().getEpochSecond());
             try (InputStream in = StoredContent.open(files, file, 0, EntryContent.size(file))) {
                 List<KeyPair> keys = new ArrayList<>();
-                for (String line : new String(in.readAllBytes(), US_ASCII).lines().toList()) keys.add(pair(line.split(" ")));
+                for (String line :
+                        new String(in.readAllBytes(), US_ASCII).lines().toList()) keys.add(pair(line.split(" ")));
                 return keys;
             }
         } catch (GeneralSecurityException | IllegalArgumentException | IndexOutOfBoundsException corrupt) {
-            throw new IOException(FILE + " is corrupt; delete it to generate new keys, which clients will then have to accept", corrupt);
+            throw new IOException(
+                    FILE + " is corrupt; delete it to generate new keys, which clients will then have to accept",
+                    corrupt);
         }
     }
 
@@ -76,12 +83,23 @@ public final class HostKeys {
         // Some clients support only EC keys.
         for (String algorithm : List.of("Ed25519", "EC")) {
             KeyPair pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
-            text.append(algorithm).append(' ').append(Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded()))
-                    .append(' ').append(Base64.getEncoder().encodeToString(pair.getPublic().getEncoded())).append('\n');
+            text.append(algorithm)
+                    .append(' ')
+                    .append(Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded()))
+                    .append(' ')
+                    .append(Base64.getEncoder().encodeToString(pair.getPublic().getEncoded()))
+                    .append('\n');
         }
-        Entry created = Entry.newBuilder().setName(FILE.name()).setContent(ByteString.copyFrom(text.toString(), US_ASCII))
+        Entry created = Entry.newBuilder()
+                .setName(FILE.name())
+                .setContent(ByteString.copyFrom(text.toString(), US_ASCII))
                 .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(MODE).setMtime(now).setCrtime(now).setCtime(now).setFileSize(text.length())).build();
+                        .setFileMode(MODE)
+                        .setMtime(now)
+                        .setCrtime(now)
+                        .setCtime(now)
+                        .setFileSize(text.length()))
+                .build();
         return files.change(List.of(FILE), changes -> {
             // Another server may have created it concurrently.
             Optional<Entry> other = changes.find(FILE);
@@ -94,7 +112,9 @@ public final class HostKeys {
     private static KeyPair pair(String[] line) throws GeneralSecurityException {
         KeyFactory factory = KeyFactory.getInstance(line[0]);
         return new KeyPair(
-                factory.generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(line[2]))),
-                factory.generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(line[1]))));
+                factory.generatePublic(
+                        new X509EncodedKeySpec(Base64.getDecoder().decode(line[2]))),
+                factory.generatePrivate(
+                        new PKCS8EncodedKeySpec(Base64.getDecoder().decode(line[1]))));
     }
 }

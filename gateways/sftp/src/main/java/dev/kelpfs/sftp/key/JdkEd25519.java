@@ -69,12 +69,16 @@ final class JdkEd25519 implements EdDSASupport<EdECPublicKey, EdECPrivateKey> {
 
     @Override
     public boolean compareEDDSAPPublicKeys(PublicKey one, PublicKey other) {
-        return one instanceof EdECPublicKey && other instanceof EdECPublicKey && Arrays.equals(one.getEncoded(), other.getEncoded());
+        return one instanceof EdECPublicKey
+                && other instanceof EdECPublicKey
+                && Arrays.equals(one.getEncoded(), other.getEncoded());
     }
 
     @Override
     public boolean compareEDDSAPrivateKeys(PrivateKey one, PrivateKey other) {
-        return one instanceof EdECPrivateKey && other instanceof EdECPrivateKey && Arrays.equals(one.getEncoded(), other.getEncoded());
+        return one instanceof EdECPrivateKey
+                && other instanceof EdECPrivateKey
+                && Arrays.equals(one.getEncoded(), other.getEncoded());
     }
 
     /**

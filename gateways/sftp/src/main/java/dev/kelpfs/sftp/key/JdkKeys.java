@@ -17,7 +17,8 @@ public final class JdkKeys extends AbstractSecurityProviderRegistrar {
 
     /** Registers the provider. Must run before any other library class is used, because they check only once. */
     public static void register() {
-        if (!SecurityUtils.isProviderRegistered(SecurityUtils.EDDSA)) SecurityUtils.registerSecurityProvider(new JdkKeys());
+        if (!SecurityUtils.isProviderRegistered(SecurityUtils.EDDSA))
+            SecurityUtils.registerSecurityProvider(new JdkKeys());
     }
 
     @Override

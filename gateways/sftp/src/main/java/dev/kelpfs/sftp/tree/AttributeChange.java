@@ -58,7 +58,9 @@ final class AttributeChange {
 
     /** Parses an owner or group, which must be numeric because the filer stores no names. */
     private static int number(Object value) {
-        return value instanceof Number number ? number.intValue()
-                : Integer.parseUnsignedInt(value instanceof Principal principal ? principal.getName() : String.valueOf(value));
+        return value instanceof Number number
+                ? number.intValue()
+                : Integer.parseUnsignedInt(
+                        value instanceof Principal principal ? principal.getName() : String.valueOf(value));
     }
 }

@@ -152,7 +152,9 @@ final class FileHandles {
         }
         if (shared.isReserved) {
             files.change(List.of(file.path()), changes -> {
-                boolean isEmpty = changes.find(file.path()).filter(entry -> entry.getChunksCount() == 0).isPresent();
+                boolean isEmpty = changes.find(file.path())
+                        .filter(entry -> entry.getChunksCount() == 0)
+                        .isPresent();
                 if (isEmpty) changes.delete(file.path());
                 return isEmpty;
             });
@@ -165,14 +167,18 @@ final class FileHandles {
 
     /** Returns the entry of a file that has uncommitted changes. */
     synchronized Optional<Entry> find(EntryPath path) {
-        return Optional.ofNullable(byPath.get(path)).map(shared -> shared.file).filter(OpenFile::isChanged).map(OpenFile::entry);
+        return Optional.ofNullable(byPath.get(path))
+                .map(shared -> shared.file)
+                .filter(OpenFile::isChanged)
+                .map(OpenFile::entry);
     }
 
     /** Overlays a directory listing with this session's new and modified files. */
     synchronized List<Entry> addTo(EntryPath directory, List<Entry> listed) {
         Map<String, Entry> changed = new HashMap<>();
         byPath.forEach((path, shared) -> {
-            if (path.parent().equals(directory) && shared.file.isChanged()) changed.put(path.name(), shared.file.entry());
+            if (path.parent().equals(directory) && shared.file.isChanged())
+                changed.put(path.name(), shared.file.entry());
         });
         if (changed.isEmpty()) return listed;
         List<Entry> all = new ArrayList<>();
@@ -212,7 +218,9 @@ final class FileHandles {
 
     /** Returns whether any file under a directory has uncommitted changes. */
     synchronized boolean hasChangedBelow(EntryPath directory) {
-        return byPath.entrySet().stream().anyMatch(each -> each.getKey().isBelow(directory) && each.getValue().file.isChanged());
+        return byPath.entrySet().stream()
+                .anyMatch(each ->
+                        each.getKey().isBelow(directory) && each.getValue().file.isChanged());
     }
 
     /** Moves a file or directory, replacing the target if it exists. Neither is committed during the move. */

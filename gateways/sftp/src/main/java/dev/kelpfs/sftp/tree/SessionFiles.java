@@ -62,8 +62,11 @@ public final class SessionFiles {
     public void ensureHome() throws IOException {
         EntryPath home = user.home();
         if (home.isRoot() || files.find(home).isPresent()) return;
-        Entry directory = Entry.newBuilder().setName(home.name()).setIsDirectory(true)
-                .setAttributes(newAttributes(EntryMode.DIRECTORY | HOME_MODE)).build();
+        Entry directory = Entry.newBuilder()
+                .setName(home.name())
+                .setIsDirectory(true)
+                .setAttributes(newAttributes(EntryMode.DIRECTORY | HOME_MODE))
+                .build();
         files.change(List.of(home), changes -> {
             if (changes.find(home).isEmpty()) changes.put(home, directory);
             return home;
@@ -160,25 +163,43 @@ public final class SessionFiles {
         boolean writes = options.contains(StandardOpenOption.WRITE) || options.contains(StandardOpenOption.APPEND);
         require(writes ? Use.WRITE : Use.READ, at);
         // A write-only user may upload with a client that opens files read-write, but gets a write-only handle.
-        boolean reads = !writes || (options.contains(StandardOpenOption.READ) && user.permissions().allow(Use.READ, at));
+        boolean reads = !writes
+                || (options.contains(StandardOpenOption.READ)
+                        && user.permissions().allow(Use.READ, at));
         boolean isExclusive = options.contains(StandardOpenOption.CREATE_NEW);
         Optional<Entry> found = resolved.entry();
         if (found.isPresent() && isExclusive) throw new FileAlreadyExistsException(userPath(path));
-        if (found.isEmpty() && !isExclusive && !options.contains(StandardOpenOption.CREATE)) throw new NoSuchFileException(userPath(path));
-        if (found.filter(EntryMode::isDirectory).isPresent()) throw new FileSystemException(userPath(path), null, "is a directory");
+        if (found.isEmpty() && !isExclusive && !options.contains(StandardOpenOption.CREATE))
+            throw new NoSuchFileException(userPath(path));
+        if (found.filter(EntryMode::isDirectory).isPresent())
+            throw new FileSystemException(userPath(path), null, "is a directory");
         if (found.filter(EntryContent::isEncryptedByGateway).isPresent()) {
-            throw new AccessDeniedException(userPath(path), null, "encrypted by the S3 gateway and only readable through S3");
+            throw new AccessDeniedException(
+                    userPath(path), null, "encrypted by the S3 gateway and only readable through S3");
         }
         requireDirectory(resolved);
-        FuseAttributes attributes = newAttributes(mode < 0 ? FILE_MODE : mode & PERMISSIONS).build();
+        FuseAttributes attributes =
+                newAttributes(mode < 0 ? FILE_MODE : mode & PERMISSIONS).build();
         // Reserve the name immediately, as an exclusive create requires.
-        if (isExclusive) found = Optional.of(put(at, Entry.newBuilder().setName(at.name()).setAttributes(attributes).build(), true));
+        if (isExclusive)
+            found = Optional.of(put(
+                    at,
+                    Entry.newBuilder()
+                            .setName(at.name())
+                            .setAttributes(attributes)
+                            .build(),
+                    true));
         Optional<Entry> entry = found;
-        FileHandles.Handle handle = open.open(at, writes, () -> entry.isPresent()
-                ? OpenFile.existing(files, clock, at, entry.get()) : OpenFile.create(files, clock, at, attributes));
+        FileHandles.Handle handle = open.open(
+                at,
+                writes,
+                () -> entry.isPresent()
+                        ? OpenFile.existing(files, clock, at, entry.get())
+                        : OpenFile.create(files, clock, at, attributes));
         if (isExclusive) handle.reserve();
         try {
-            if (writes && (isExclusive || options.contains(StandardOpenOption.TRUNCATE_EXISTING))) handle.file().truncate(0);
+            if (writes && (isExclusive || options.contains(StandardOpenOption.TRUNCATE_EXISTING)))
+                handle.file().truncate(0);
         } catch (IOException | RuntimeException failed) {
             handle.close(false);
             throw failed;
@@ -187,22 +208,31 @@ public final class SessionFiles {
     }
 
     private void requireDirectory(ResolvedPath resolved) throws NoSuchFileException {
-        if (!resolved.hasDirectory()) throw new NoSuchFileException(userPath(resolved.path().parent()));
+        if (!resolved.hasDirectory())
+            throw new NoSuchFileException(userPath(resolved.path().parent()));
     }
 
     private FuseAttributes.Builder newAttributes(int mode) {
         Instant now = clock.instant();
-        return FuseAttributes.newBuilder().setFileMode(mode).setUid(user.uid()).setGid(user.gid())
-                .setMtime(now.getEpochSecond()).setMtimeNs(now.getNano()).setCrtime(now.getEpochSecond())
-                .setCtime(now.getEpochSecond()).setCtimeNs(now.getNano());
+        return FuseAttributes.newBuilder()
+                .setFileMode(mode)
+                .setUid(user.uid())
+                .setGid(user.gid())
+                .setMtime(now.getEpochSecond())
+                .setMtimeNs(now.getNano())
+                .setCrtime(now.getEpochSecond())
+                .setCtime(now.getEpochSecond())
+                .setCtimeNs(now.getNano());
     }
 
     private Entry put(EntryPath path, Entry entry, boolean isFile) throws IOException {
-        return translated(path, () -> files.change(List.of(path), changes -> {
-            if (changes.find(path).isPresent()) throw new FileAlreadyExistsException(userPath(path));
-            if (isFile || !path.isRoot()) changes.put(path, entry);
-            return entry;
-        }));
+        return translated(
+                path,
+                () -> files.change(List.of(path), changes -> {
+                    if (changes.find(path).isPresent()) throw new FileAlreadyExistsException(userPath(path));
+                    if (isFile || !path.isRoot()) changes.put(path, entry);
+                    return entry;
+                }));
     }
 
     void createDirectory(EntryPath path, int mode) throws IOException {
@@ -211,7 +241,14 @@ public final class SessionFiles {
         require(Use.MAKE_DIRECTORY, at);
         requireDirectory(resolved);
         int bits = EntryMode.DIRECTORY | (mode < 0 ? DIRECTORY_MODE : mode & PERMISSIONS);
-        put(at, Entry.newBuilder().setName(at.name()).setIsDirectory(true).setAttributes(newAttributes(bits)).build(), false);
+        put(
+                at,
+                Entry.newBuilder()
+                        .setName(at.name())
+                        .setIsDirectory(true)
+                        .setAttributes(newAttributes(bits))
+                        .build(),
+                false);
     }
 
     void createSymlink(EntryPath path, String target) throws IOException {
@@ -219,8 +256,13 @@ public final class SessionFiles {
         EntryPath at = resolved.path();
         require(Use.WRITE, at);
         requireDirectory(resolved);
-        put(at, Entry.newBuilder().setName(at.name())
-                .setAttributes(newAttributes(EntryMode.SYMLINK | 0777).setSymlinkTarget(target)).build(), true);
+        put(
+                at,
+                Entry.newBuilder()
+                        .setName(at.name())
+                        .setAttributes(newAttributes(EntryMode.SYMLINK | 0777).setSymlinkTarget(target))
+                        .build(),
+                true);
     }
 
     /** Creates a hard link. */
@@ -236,16 +278,20 @@ public final class SessionFiles {
         byte[] id = new byte[HARD_LINK_BYTES];
         random.nextBytes(id);
         id[HARD_LINK_BYTES - 1] = 1;
-        translated(at, () -> files.change(List.of(source, at), changes -> {
-            Entry entry = changes.find(source).orElseThrow(() -> new NoSuchFileException(userPath(existing)));
-            if (EntryMode.isDirectory(entry)) throw new FileSystemException(userPath(existing), null, "is a directory");
-            if (changes.find(at).isPresent()) throw new FileAlreadyExistsException(userPath(path));
-            Entry.Builder linked = entry.toBuilder().setHardLinkCounter(Math.max(1, entry.getHardLinkCounter()) + 1);
-            if (entry.getHardLinkId().isEmpty()) linked.setHardLinkId(ByteString.copyFrom(id));
-            changes.put(source, linked.build());
-            changes.put(at, linked.setName(at.name()).build());
-            return at;
-        }));
+        translated(
+                at,
+                () -> files.change(List.of(source, at), changes -> {
+                    Entry entry = changes.find(source).orElseThrow(() -> new NoSuchFileException(userPath(existing)));
+                    if (EntryMode.isDirectory(entry))
+                        throw new FileSystemException(userPath(existing), null, "is a directory");
+                    if (changes.find(at).isPresent()) throw new FileAlreadyExistsException(userPath(path));
+                    Entry.Builder linked =
+                            entry.toBuilder().setHardLinkCounter(Math.max(1, entry.getHardLinkCounter()) + 1);
+                    if (entry.getHardLinkId().isEmpty()) linked.setHardLinkId(ByteString.copyFrom(id));
+                    changes.put(source, linked.build());
+                    changes.put(at, linked.setName(at.name()).build());
+                    return at;
+                }));
     }
 
     void delete(EntryPath path) throws IOException {
@@ -253,12 +299,18 @@ public final class SessionFiles {
         EntryPath at = resolved.path();
         require(Use.DELETE, at);
         Entry entry = resolved.entry().orElseThrow(() -> new NoSuchFileException(userPath(path)));
-        if (EntryMode.isDirectory(entry) && open.hasChangedBelow(at)) throw new DirectoryNotEmptyException(userPath(path));
-        open.delete(at, () -> translated(at, () -> files.change(List.of(at), changes -> {
-            if (EntryMode.isDirectory(entry) && !changes.isEmpty(at)) throw new DirectoryNotEmptyException(userPath(path));
-            changes.delete(at);
-            return at;
-        })));
+        if (EntryMode.isDirectory(entry) && open.hasChangedBelow(at))
+            throw new DirectoryNotEmptyException(userPath(path));
+        open.delete(
+                at,
+                () -> translated(
+                        at,
+                        () -> files.change(List.of(at), changes -> {
+                            if (EntryMode.isDirectory(entry) && !changes.isEmpty(at))
+                                throw new DirectoryNotEmptyException(userPath(path));
+                            changes.delete(at);
+                            return at;
+                        })));
     }
 
     void rename(EntryPath path, EntryPath newPath, boolean replaces) throws IOException {
@@ -271,7 +323,8 @@ public final class SessionFiles {
         requireNewPath(from, to);
         if (source.entry().filter(EntryMode::isDirectory).isPresent()) {
             if (!user.permissions().allowTree(Use.WRITE, to)) throw denied(to);
-            if (user.permissions().needsPerFileCheck(from) || user.permissions().needsPerFileCheck(to)) requireMovable(from, to);
+            if (user.permissions().needsPerFileCheck(from) || user.permissions().needsPerFileCheck(to))
+                requireMovable(from, to);
         }
         if (from.equals(to)) return;
         if (source.entry().isEmpty()) throw new NoSuchFileException(userPath(path));
@@ -279,10 +332,13 @@ public final class SessionFiles {
         requireDirectory(target);
         // Clients rename a file right after writing it, before the server has received the close.
         open.commitBelow(from);
-        open.move(from, to, () -> translated(to, () -> {
-            files.rename(from, to);
-            return to;
-        }));
+        open.move(
+                from,
+                to,
+                () -> translated(to, () -> {
+                    files.rename(from, to);
+                    return to;
+                }));
     }
 
     /** Changes attributes such as the mode and timestamps. */
@@ -290,11 +346,17 @@ public final class SessionFiles {
         EntryPath at = links.resolve(path, followsLinks).path();
         require(Use.WRITE, at);
         if (open.change(at, change)) return;
-        translated(at, () -> files.change(List.of(at), changes -> {
-            Entry entry = changes.find(at).orElseThrow(() -> new NoSuchFileException(userPath(path)));
-            changes.put(at, entry.toBuilder().setAttributes(change.apply(entry.getAttributes().toBuilder())).build());
-            return at;
-        }));
+        translated(
+                at,
+                () -> files.change(List.of(at), changes -> {
+                    Entry entry = changes.find(at).orElseThrow(() -> new NoSuchFileException(userPath(path)));
+                    changes.put(
+                            at,
+                            entry.toBuilder()
+                                    .setAttributes(change.apply(entry.getAttributes().toBuilder()))
+                                    .build());
+                    return at;
+                }));
     }
 
     void truncate(EntryPath path, long bytes) throws IOException {

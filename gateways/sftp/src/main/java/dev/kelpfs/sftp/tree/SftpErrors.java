@@ -39,25 +39,33 @@ public final class SftpErrors {
             case NOT_FOUND -> new NoSuchFileException(path);
             case ALREADY_EXISTS -> new FileAlreadyExistsException(path);
             case NOT_EMPTY -> new DirectoryNotEmptyException(path);
-            case READ_ONLY -> new AccessDeniedException(path, null, "read-only: this location does not currently accept writes");
-            case WRITE_ONCE -> new AccessDeniedException(path, null, "write-once: the file cannot be changed until its retention period ends");
+            case READ_ONLY ->
+                new AccessDeniedException(path, null, "read-only: this location does not currently accept writes");
+            case WRITE_ONCE ->
+                new AccessDeniedException(
+                        path, null, "write-once: the file cannot be changed until its retention period ends");
             case IS_DIRECTORY -> new FileSystemException(path, null, "is a directory");
             case IS_FILE -> new FileSystemException(path, null, "not a directory");
             case NAME_TOO_LONG -> new FileSystemException(path, null, "file name too long");
-            case PRECONDITION_FAILED, BUSY -> new FileSystemException(path, null, "concurrent modification; try again shortly");
+            case PRECONDITION_FAILED, BUSY ->
+                new FileSystemException(path, null, "concurrent modification; try again shortly");
             case NO_SPACE -> fault(path, "no space left in the cluster", rejected);
             case UNREACHABLE -> fault(path, "the filer is unreachable; try again later", rejected);
-            case OUTCOME_UNKNOWN -> fault(path, "the outcome is unknown; check whether it took effect before retrying", rejected);
+            case OUTCOME_UNKNOWN ->
+                fault(path, "the outcome is unknown; check whether it took effect before retrying", rejected);
             case REJECTED -> fault(path, "the filer rejected the request", rejected);
         };
     }
 
     private static FileSystemException translate(KelpException rejected) {
-        return fault("", switch (rejected.reason()) {
-            case NO_SPACE -> "no space left in the cluster";
-            case UNAVAILABLE -> "the storage servers are unreachable; try again later";
-            case OTHER -> "the data cannot be read or stored";
-        }, rejected);
+        return fault(
+                "",
+                switch (rejected.reason()) {
+                    case NO_SPACE -> "no space left in the cluster";
+                    case UNAVAILABLE -> "the storage servers are unreachable; try again later";
+                    case OTHER -> "the data cannot be read or stored";
+                },
+                rejected);
     }
 
     private static FileSystemException fault(String path, String reason, Exception cause) {

@@ -45,7 +45,8 @@ record SymbolicLinks(EntryPath home, Lookup lookup) {
                 at = target(at, entry.get());
                 continue;
             }
-            if (at.parent().equals(home) || lookup.find(at.parent()).filter(EntryMode::isDirectory).isPresent()) {
+            if (at.parent().equals(home)
+                    || lookup.find(at.parent()).filter(EntryMode::isDirectory).isPresent()) {
                 return new ResolvedPath(at, Optional.empty(), true);
             }
             Optional<EntryPath> other = resolveAncestorLink(at);

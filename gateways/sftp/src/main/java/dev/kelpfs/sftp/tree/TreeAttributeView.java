@@ -28,7 +28,8 @@ record TreeAttributeView(TreePath path, boolean followsLinks) implements PosixFi
     }
 
     @Override
-    public void setTimes(@Nullable FileTime modified, @Nullable FileTime accessed, @Nullable FileTime created) throws IOException {
+    public void setTimes(@Nullable FileTime modified, @Nullable FileTime accessed, @Nullable FileTime created)
+            throws IOException {
         change("lastModifiedTime", modified);
         change("lastAccessTime", accessed);
         change("creationTime", created);

@@ -34,7 +34,9 @@ record TreeAttributes(Entry entry) implements PosixFileAttributes {
     }
 
     static int bits(Set<PosixFilePermission> permissions) {
-        return permissions.stream().mapToInt(each -> 1 << (HIGHEST_BIT - each.ordinal())).sum();
+        return permissions.stream()
+                .mapToInt(each -> 1 << (HIGHEST_BIT - each.ordinal()))
+                .sum();
     }
 
     private FuseAttributes stored() {
@@ -111,7 +113,9 @@ record TreeAttributes(Entry entry) implements PosixFileAttributes {
 
     @Override
     public boolean isOther() {
-        return (stored().getFileMode() & (EntryMode.DEVICE | EntryMode.NAMED_PIPE | EntryMode.SOCKET | EntryMode.CHARACTER_DEVICE)) != 0;
+        return (stored().getFileMode()
+                        & (EntryMode.DEVICE | EntryMode.NAMED_PIPE | EntryMode.SOCKET | EntryMode.CHARACTER_DEVICE))
+                != 0;
     }
 
     @Override

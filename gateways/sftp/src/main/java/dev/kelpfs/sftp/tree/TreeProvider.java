@@ -42,7 +42,8 @@ final class TreeProvider extends FileSystemProvider {
 
     private static int mode(FileAttribute<?>... attributes) {
         for (FileAttribute<?> attribute : attributes) {
-            if (attribute.name().endsWith("permissions")) return TreeAttributes.bits(AttributeChange.permissions(attribute.value()));
+            if (attribute.name().endsWith("permissions"))
+                return TreeAttributes.bits(AttributeChange.permissions(attribute.value()));
         }
         return -1;
     }
@@ -68,25 +69,29 @@ final class TreeProvider extends FileSystemProvider {
     }
 
     @Override
-    public SeekableByteChannel newByteChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
-            throws IOException {
+    public SeekableByteChannel newByteChannel(
+            Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
         return files(path).open(((TreePath) path).entryPath(), options, mode(attributes));
     }
 
     @Override
-    public DirectoryStream<Path> newDirectoryStream(Path directory, DirectoryStream.Filter<? super Path> filter) throws IOException {
+    public DirectoryStream<Path> newDirectoryStream(Path directory, DirectoryStream.Filter<? super Path> filter)
+            throws IOException {
         TreePath parent = (TreePath) directory;
         List<Entry> entries = files(directory).list(parent.entryPath());
         return new DirectoryStream<>() {
             @Override
             public Iterator<Path> iterator() {
-                return entries.stream().map(entry -> (Path) parent.getFileSystem().listed(parent, entry)).filter(path -> {
-                    try {
-                        return filter.accept(path);
-                    } catch (IOException failed) {
-                        throw new UncheckedIOException(failed);
-                    }
-                }).iterator();
+                return entries.stream()
+                        .map(entry -> (Path) parent.getFileSystem().listed(parent, entry))
+                        .filter(path -> {
+                            try {
+                                return filter.accept(path);
+                            } catch (IOException failed) {
+                                throw new UncheckedIOException(failed);
+                            }
+                        })
+                        .iterator();
             }
 
             @Override
@@ -164,18 +169,23 @@ final class TreeProvider extends FileSystemProvider {
 
     static TreeAttributes attributes(Path path, boolean followsLinks) throws IOException {
         TreePath tree = (TreePath) path;
-        boolean isKnown = tree.listed().filter(entry -> !followsLinks || !SymbolicLinks.isLink(entry)).isPresent();
-        return new TreeAttributes(isKnown ? tree.listed().orElseThrow() : files(path).attributes(tree.entryPath(), followsLinks));
+        boolean isKnown = tree.listed()
+                .filter(entry -> !followsLinks || !SymbolicLinks.isLink(entry))
+                .isPresent();
+        return new TreeAttributes(
+                isKnown ? tree.listed().orElseThrow() : files(path).attributes(tree.entryPath(), followsLinks));
     }
 
     @Override
-    public <V extends FileAttributeView> @Nullable V getFileAttributeView(Path path, Class<V> type, LinkOption... options) {
+    public <V extends FileAttributeView> @Nullable V getFileAttributeView(
+            Path path, Class<V> type, LinkOption... options) {
         TreeAttributeView view = new TreeAttributeView((TreePath) path, follows(options));
         return type.isInstance(view) ? type.cast(view) : null;
     }
 
     @Override
-    public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options) throws IOException {
+    public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options)
+            throws IOException {
         return type.cast(attributes(path, follows(options)));
     }
 

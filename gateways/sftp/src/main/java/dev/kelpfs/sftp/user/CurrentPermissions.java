@@ -23,11 +23,15 @@ record CurrentPermissions(Supplier<Optional<FilePermissions>> now) implements Fi
 
     @Override
     public boolean allowNewPath(EntryPath from, EntryPath to) {
-        return now.get().filter(permissions -> permissions.allowNewPath(from, to)).isPresent();
+        return now.get()
+                .filter(permissions -> permissions.allowNewPath(from, to))
+                .isPresent();
     }
 
     @Override
     public boolean needsPerFileCheck(EntryPath directory) {
-        return now.get().filter(permissions -> permissions.needsPerFileCheck(directory)).isPresent();
+        return now.get()
+                .filter(permissions -> permissions.needsPerFileCheck(directory))
+                .isPresent();
     }
 }

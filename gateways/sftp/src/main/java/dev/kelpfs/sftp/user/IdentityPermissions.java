@@ -19,7 +19,8 @@ record IdentityPermissions(FileAccess access, FileAccess.Caller caller) implemen
 
     @Override
     public boolean allowTree(Use use, EntryPath path) {
-        return allow(use, path) && (SecretDirectories.below(path).isEmpty() || caller.identity().isAdministrator());
+        return allow(use, path)
+                && (SecretDirectories.below(path).isEmpty() || caller.identity().isAdministrator());
     }
 
     /**

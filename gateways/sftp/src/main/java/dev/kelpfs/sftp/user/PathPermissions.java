@@ -42,8 +42,10 @@ record PathPermissions(Map<EntryPath, Set<FilePermissions.Use>> byDirectory) imp
             case "delete" -> EnumSet.of(Use.DELETE);
             case "mkdir" -> EnumSet.of(Use.MAKE_DIRECTORY);
             case "traverse", "execute" -> EnumSet.of(Use.SEE);
-            default -> throw new IllegalArgumentException("unknown permission \"" + permission + "\", expected read, write, readwrite,"
-                    + " list, delete, mkdir, traverse, execute, admin or *");
+            default ->
+                throw new IllegalArgumentException(
+                        "unknown permission \"" + permission + "\", expected read, write, readwrite,"
+                                + " list, delete, mkdir, traverse, execute, admin or *");
         };
     }
 
@@ -51,24 +53,33 @@ record PathPermissions(Map<EntryPath, Set<FilePermissions.Use>> byDirectory) imp
     public boolean allow(Use use, EntryPath path) {
         boolean isSecret = SecretDirectories.contains(path);
         if (byDirectory.isEmpty()) return !isSecret;
-        boolean isAncestor = use == Use.SEE && byDirectory.keySet().stream().anyMatch(directory -> directory.isBelow(path));
-        return isAncestor || byDirectory.entrySet().stream()
-                .filter(each -> path.equals(each.getKey()) || path.isBelow(each.getKey()))
-                .max(Comparator.comparingInt(each -> each.getKey().toString().length()))
-                .filter(each -> isSecret ? each.getValue().containsAll(EnumSet.allOf(Use.class)) : each.getValue().contains(use))
-                .isPresent();
+        boolean isAncestor =
+                use == Use.SEE && byDirectory.keySet().stream().anyMatch(directory -> directory.isBelow(path));
+        return isAncestor
+                || byDirectory.entrySet().stream()
+                        .filter(each -> path.equals(each.getKey()) || path.isBelow(each.getKey()))
+                        .max(Comparator.comparingInt(
+                                each -> each.getKey().toString().length()))
+                        .filter(each -> isSecret
+                                ? each.getValue().containsAll(EnumSet.allOf(Use.class))
+                                : each.getValue().contains(use))
+                        .isPresent();
     }
 
     @Override
     public boolean allowTree(Use use, EntryPath path) {
-        return allow(use, path) && SecretDirectories.below(path).stream().allMatch(secret -> allow(use, secret))
-                && byDirectory.keySet().stream().filter(directory -> directory.isBelow(path)).allMatch(directory -> allow(use, directory));
+        return allow(use, path)
+                && SecretDirectories.below(path).stream().allMatch(secret -> allow(use, secret))
+                && byDirectory.keySet().stream()
+                        .filter(directory -> directory.isBelow(path))
+                        .allMatch(directory -> allow(use, directory));
     }
 
     @Override
     public boolean allowNewPath(EntryPath from, EntryPath to) {
         boolean isTargetReadable = allow(Use.READ, to)
-                || byDirectory.keySet().stream().anyMatch(directory -> directory.isBelow(to) && allow(Use.READ, directory));
+                || byDirectory.keySet().stream()
+                        .anyMatch(directory -> directory.isBelow(to) && allow(Use.READ, directory));
         return !isTargetReadable || allowTree(Use.READ, from);
     }
 }

@@ -80,22 +80,37 @@ public final class SftpUsers {
      */
     public Optional<SftpUser> byPassword(String name, String password, String address) {
         Optional<UsersFile.Account> account = file.find(name);
-        if (account.isPresent()) return account.filter(found -> isPassword(found.password(), password)).map(this::user);
+        if (account.isPresent())
+            return account.filter(found -> isPassword(found.password(), password))
+                    .map(this::user);
         if (byAccessKey(name, password).isEmpty()) return Optional.empty();
-        return Optional.of(new SftpUser(name, EntryPath.ROOT, 0, 0, new CurrentPermissions(() -> byAccessKey(name, password).map(
-                identity -> new IdentityPermissions(access, new Caller(identity, false, address, true, header -> Optional.empty()))))));
+        return Optional.of(new SftpUser(
+                name,
+                EntryPath.ROOT,
+                0,
+                0,
+                new CurrentPermissions(() -> byAccessKey(name, password)
+                        .map(identity -> new IdentityPermissions(
+                                access, new Caller(identity, false, address, true, header -> Optional.empty()))))));
     }
 
     private Optional<Identity> byAccessKey(String id, String secret) {
-        return identities.get().holderOf(id)
+        return identities
+                .get()
+                .holderOf(id)
                 .filter(holder -> MessageDigest.isEqual(holder.key().secret().getBytes(UTF_8), secret.getBytes(UTF_8)))
                 .map(KeyHolder::identity);
     }
 
     private SftpUser user(UsersFile.Account account) {
         SftpUser user = account.user();
-        return new SftpUser(user.name(), user.home(), user.uid(), user.gid(),
-                new CurrentPermissions(() -> file.find(user.name()).map(now -> now.user().permissions())));
+        return new SftpUser(
+                user.name(),
+                user.home(),
+                user.uid(),
+                user.gid(),
+                new CurrentPermissions(
+                        () -> file.find(user.name()).map(now -> now.user().permissions())));
     }
 
     /**
@@ -105,10 +120,12 @@ public final class SftpUsers {
      */
     private static boolean isPassword(String stored, String given) {
         if (stored.isEmpty()) return false;
-        if (!stored.matches("\\$2[aby]\\$[0-9]{2}\\$.{53}")) return MessageDigest.isEqual(stored.getBytes(UTF_8), given.getBytes(UTF_8));
+        if (!stored.matches("\\$2[aby]\\$[0-9]{2}\\$.{53}"))
+            return MessageDigest.isEqual(stored.getBytes(UTF_8), given.getBytes(UTF_8));
         // The letter identifies the implementation that produced the hash; the algorithm is the same.
         String hash = "$2a" + stored.substring(3);
-        return MessageDigest.isEqual(hash.getBytes(UTF_8), BCrypt.hashpw(given, hash).getBytes(UTF_8));
+        return MessageDigest.isEqual(
+                hash.getBytes(UTF_8), BCrypt.hashpw(given, hash).getBytes(UTF_8));
     }
 
     /**
@@ -118,13 +135,15 @@ public final class SftpUsers {
      */
     public Optional<SftpUser> byKey(String name, PublicKey key) {
         return file.find(name)
-                .filter(account -> account.keys().stream().anyMatch(line -> isKey(name, line, key))).map(this::user);
+                .filter(account -> account.keys().stream().anyMatch(line -> isKey(name, line, key)))
+                .map(this::user);
     }
 
     private static boolean isKey(String name, String line, PublicKey key) {
         try {
             AuthorizedKeyEntry entry = AuthorizedKeyEntry.parseAuthorizedKeyEntry(line);
-            return entry != null && KeyUtils.compareKeys(entry.resolvePublicKey(null, PublicKeyEntryResolver.FAILING), key);
+            return entry != null
+                    && KeyUtils.compareKeys(entry.resolvePublicKey(null, PublicKeyEntryResolver.FAILING), key);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException unusable) {
             LOG.warn("user {} has an unusable public key: {}", name, unusable.getMessage());
             return false;

@@ -63,13 +63,20 @@ public final class UsersFile {
         if (name.isEmpty()) throw new IllegalArgumentException("a user has no Username");
         try {
             Map<String, List<String>> permissions = new LinkedHashMap<>();
-            field(user, "Permissions").getStructValue().getFieldsMap().forEach((path, names) -> permissions.put(path, texts(names)));
+            field(user, "Permissions")
+                    .getStructValue()
+                    .getFieldsMap()
+                    .forEach((path, names) -> permissions.put(path, texts(names)));
             String home = text(user, "HomeDir");
             return new Account(
                     new SftpUser(
-                            name, home.isEmpty() ? HOMES.child(name) : EntryPath.parse(home), (int) field(user, "Uid").getNumberValue(),
-                            (int) field(user, "Gid").getNumberValue(), PathPermissions.parse(permissions)),
-                    text(user, "Password"), texts(field(user, "PublicKeys")));
+                            name,
+                            home.isEmpty() ? HOMES.child(name) : EntryPath.parse(home),
+                            (int) field(user, "Uid").getNumberValue(),
+                            (int) field(user, "Gid").getNumberValue(),
+                            PathPermissions.parse(permissions)),
+                    text(user, "Password"),
+                    texts(field(user, "PublicKeys")));
         } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException("user " + name + ": " + invalid.getMessage(), invalid);
         }
@@ -84,7 +91,9 @@ public final class UsersFile {
     }
 
     private static List<String> texts(Value list) {
-        return list.getListValue().getValuesList().stream().map(Value::getStringValue).toList();
+        return list.getListValue().getValuesList().stream()
+                .map(Value::getStringValue)
+                .toList();
     }
 
     public Optional<Account> find(String name) {

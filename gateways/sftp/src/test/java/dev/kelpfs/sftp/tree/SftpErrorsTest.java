@@ -16,10 +16,15 @@ class SftpErrorsTest {
     void doesNotLeakInternalDetails() {
         for (FilerException.Reason reason : FilerException.Reason.values()) {
             FileSystemException translated = SftpErrors.translate("mine", new FilerException(reason, INTERNAL));
-            assertThat(String.valueOf(translated.getMessage())).as(reason.name()).startsWith("mine").doesNotContain("eve", "10.0.0.3");
+            assertThat(String.valueOf(translated.getMessage()))
+                    .as(reason.name())
+                    .startsWith("mine")
+                    .doesNotContain("eve", "10.0.0.3");
         }
         Throwable translated = SftpErrors.find(new IOException(INTERNAL, KelpException.unavailable(INTERNAL)));
         assertThat(translated.getMessage()).contains("try again later").doesNotContain("eve", "10.0.0.3");
-        assertThat(SftpErrors.isExplained(translated)).as("details must be logged").isFalse();
+        assertThat(SftpErrors.isExplained(translated))
+                .as("details must be logged")
+                .isFalse();
     }
 }

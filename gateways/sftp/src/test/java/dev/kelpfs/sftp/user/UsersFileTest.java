@@ -25,7 +25,9 @@ class UsersFileTest {
         assertThat(allows(user, Use.WRITE, "/data/u/inbox/x")).isTrue();
         assertThat(allows(user, Use.READ, "/data/u/inbox/x")).isFalse();
         assertThat(allows(user, Use.READ, "/data/other")).isFalse();
-        assertThat(allows(user, Use.SEE, "/data")).as("ancestor of the home directory").isTrue();
+        assertThat(allows(user, Use.SEE, "/data"))
+                .as("ancestor of the home directory")
+                .isTrue();
     }
 
     @Test
@@ -34,9 +36,12 @@ class UsersFileTest {
                 [{"Username": "a", "HomeDir": "/"}, {"Username": "b", "HomeDir": "/", "Permissions": {"/": ["read", "list"]}},
                  {"Username": "c", "HomeDir": "/", "Permissions": {"/": ["*"]}}, {"Username": "d"}]""");
 
-        assertThat(allows(users.find("a").orElseThrow().user(), Use.READ, "/etc/iam/identities/admin.json")).isFalse();
-        assertThat(allows(users.find("b").orElseThrow().user(), Use.READ, "/etc/iam/identities/admin.json")).isFalse();
-        assertThat(allows(users.find("c").orElseThrow().user(), Use.READ, "/etc/iam/identities/admin.json")).isTrue();
+        assertThat(allows(users.find("a").orElseThrow().user(), Use.READ, "/etc/iam/identities/admin.json"))
+                .isFalse();
+        assertThat(allows(users.find("b").orElseThrow().user(), Use.READ, "/etc/iam/identities/admin.json"))
+                .isFalse();
+        assertThat(allows(users.find("c").orElseThrow().user(), Use.READ, "/etc/iam/identities/admin.json"))
+                .isTrue();
         assertThat(users.find("d").orElseThrow().user().home()).isEqualTo(EntryPath.parse("/home/d"));
     }
 
@@ -50,14 +55,23 @@ class UsersFileTest {
         FilePermissions administrator = users.find("b").orElseThrow().user().permissions();
         FilePermissions home = users.find("c").orElseThrow().user().permissions();
 
-        assertThat(everywhere.allowTree(Use.DELETE, EntryPath.parse("/etc"))).as("contains credentials").isFalse();
-        assertThat(everywhere.allowNewPath(EntryPath.parse("/etc"), EntryPath.parse("/x"))).isFalse();
-        assertThat(everywhere.allowTree(Use.WRITE, EntryPath.parse("/etc"))).as("a directory that could contain a new /etc/iam").isFalse();
+        assertThat(everywhere.allowTree(Use.DELETE, EntryPath.parse("/etc")))
+                .as("contains credentials")
+                .isFalse();
+        assertThat(everywhere.allowNewPath(EntryPath.parse("/etc"), EntryPath.parse("/x")))
+                .isFalse();
+        assertThat(everywhere.allowTree(Use.WRITE, EntryPath.parse("/etc")))
+                .as("a directory that could contain a new /etc/iam")
+                .isFalse();
         assertThat(everywhere.allowTree(Use.DELETE, EntryPath.parse("/data"))).isTrue();
         assertThat(administrator.allowTree(Use.DELETE, EntryPath.parse("/etc"))).isTrue();
-        assertThat(home.allowNewPath(EntryPath.parse("/d/in/x"), EntryPath.parse("/d/x"))).isFalse();
-        assertThat(home.allowNewPath(EntryPath.parse("/d/in/x.part"), EntryPath.parse("/d/in/x"))).as("rename that completes an upload").isTrue();
-        assertThat(home.allowNewPath(EntryPath.parse("/d/x"), EntryPath.parse("/d/in/x"))).isTrue();
+        assertThat(home.allowNewPath(EntryPath.parse("/d/in/x"), EntryPath.parse("/d/x")))
+                .isFalse();
+        assertThat(home.allowNewPath(EntryPath.parse("/d/in/x.part"), EntryPath.parse("/d/in/x")))
+                .as("rename that completes an upload")
+                .isTrue();
+        assertThat(home.allowNewPath(EntryPath.parse("/d/x"), EntryPath.parse("/d/in/x")))
+                .isTrue();
         assertThat(home.allowTree(Use.READ, EntryPath.parse("/d"))).isFalse();
     }
 

@@ -24,8 +24,10 @@ final class AmqpConnection implements BrokerConnection {
     private static final int CONFIRM_MILLIS = (int) Duration.ofSeconds(15).toMillis();
     private static final int CLOSE_MILLIS = (int) Duration.ofSeconds(2).toMillis();
     private static final int PERSISTENT = 2;
-    private static final AMQP.BasicProperties PROPERTIES =
-            new AMQP.BasicProperties.Builder().contentType("application/json").deliveryMode(PERSISTENT).build();
+    private static final AMQP.BasicProperties PROPERTIES = new AMQP.BasicProperties.Builder()
+            .contentType("application/json")
+            .deliveryMode(PERSISTENT)
+            .build();
 
     private final Connection connection;
     private final Route route;
@@ -56,7 +58,8 @@ final class AmqpConnection implements BrokerConnection {
         } catch (TimeoutException timeout) {
             throw new IOException("AMQP handshake timed out", timeout);
         } catch (IOException failed) {
-            throw failed.getCause() instanceof ShutdownSignalException rejected ? failure(rejected)
+            throw failed.getCause() instanceof ShutdownSignalException rejected
+                    ? failure(rejected)
                     : new IOException(Reason.of(failed), failed);
         }
     }
@@ -72,10 +75,13 @@ final class AmqpConnection implements BrokerConnection {
             Sender known = idle.pollFirst();
             Sender sender = known == null ? open() : known;
             sender.channel.basicPublish(route.exchange, route.key, true, PROPERTIES, message);
-            if (!sender.channel.waitForConfirms(CONFIRM_MILLIS)) throw new IOException("the broker could not store the message");
+            if (!sender.channel.waitForConfirms(CONFIRM_MILLIS))
+                throw new IOException("the broker could not store the message");
             Return rejected = sender.returned.get();
             if (rejected != null) {
-                throw new IOException("exchange \"" + route.exchange + "\" could not route the message to any queue: " + rejected.getReplyCode() + " " + rejected.getReplyText() + "; bind a queue to routing key \"" + route.key + "\"");
+                throw new IOException("exchange \"" + route.exchange + "\" could not route the message to any queue: "
+                        + rejected.getReplyCode() + " " + rejected.getReplyText() + "; bind a queue to routing key \""
+                        + route.key + "\"");
             }
             idle.addFirst(sender);
         } catch (TimeoutException timeout) {
@@ -96,11 +102,15 @@ final class AmqpConnection implements BrokerConnection {
 
     /** Converts a shutdown signal, including the broker's reason if it closed the channel or connection. */
     private static IOException failure(ShutdownSignalException closed) {
-        return new IOException(switch (closed.getReason()) {
-            case AMQP.Channel.Close reason -> "the broker closed the channel: " + reason.getReplyCode() + " " + reason.getReplyText();
-            case AMQP.Connection.Close reason -> "the broker closed the connection: " + reason.getReplyCode() + " " + reason.getReplyText();
-            case null, default -> "lost the connection to the broker: " + Reason.of(closed);
-        }, closed);
+        return new IOException(
+                switch (closed.getReason()) {
+                    case AMQP.Channel.Close reason ->
+                        "the broker closed the channel: " + reason.getReplyCode() + " " + reason.getReplyText();
+                    case AMQP.Connection.Close reason ->
+                        "the broker closed the connection: " + reason.getReplyCode() + " " + reason.getReplyText();
+                    case null, default -> "lost the connection to the broker: " + Reason.of(closed);
+                },
+                closed);
     }
 
     @Override

@@ -15,8 +15,10 @@ import java.util.List;
  * {@code virtual_host}, {@code username}, {@code password} and those in {@link BrokerSettings}.
  */
 public final class AmqpProvider implements MessageQueueProvider {
-    private static final int CONNECT_TIMEOUT_MILLIS = (int) Duration.ofSeconds(5).toMillis();
-    private static final int RESPONSE_TIMEOUT_MILLIS = (int) Duration.ofSeconds(10).toMillis();
+    private static final int CONNECT_TIMEOUT_MILLIS =
+            (int) Duration.ofSeconds(5).toMillis();
+    private static final int RESPONSE_TIMEOUT_MILLIS =
+            (int) Duration.ofSeconds(10).toMillis();
 
     @Override
     public String section() {
@@ -26,10 +28,11 @@ public final class AmqpProvider implements MessageQueueProvider {
     @Override
     public MessageQueue openMessages(Configuration configuration, TextFileReader files) throws ConfigurationException {
         BrokerSettings settings = new BrokerSettings(section(), configuration, files);
-        AmqpConnection.Route route = new AmqpConnection.Route(settings.text("exchange", ""), settings.text("routing_key", ""));
+        AmqpConnection.Route route =
+                new AmqpConnection.Route(settings.text("exchange", ""), settings.text("routing_key", ""));
         if (route.exchange().isEmpty() && route.key().isEmpty()) {
-            throw new ConfigurationException(
-                    "set " + settings.key("exchange") + ", or " + settings.key("routing_key") + " to the name of a queue");
+            throw new ConfigurationException("set " + settings.key("exchange") + ", or " + settings.key("routing_key")
+                    + " to the name of a queue");
         }
         List<String> hosts = settings.hosts();
         List<Address> addresses = hosts.stream().map(Address::parseAddress).toList();

@@ -25,7 +25,9 @@ final class BrokerQueue implements MessageQueue {
     private final Connector connector;
     /** So is the next field. */
     @GuardedBy("this")
-    private CompletableFuture<BrokerConnection> connection = CompletableFuture.failedFuture(new IOException("not connected yet"));
+    private CompletableFuture<BrokerConnection> connection =
+            CompletableFuture.failedFuture(new IOException("not connected yet"));
+
     @GuardedBy("this")
     private boolean isClosed;
 
@@ -63,7 +65,10 @@ final class BrokerQueue implements MessageQueue {
         } catch (TimeoutException timeout) {
             throw new IOException("timed out connecting to " + hosts, timeout);
         } catch (ExecutionException unreachable) {
-            throw new IOException(hosts + " is unreachable: " + requireNonNull(unreachable.getCause()).getMessage(), unreachable);
+            throw new IOException(
+                    hosts + " is unreachable: "
+                            + requireNonNull(unreachable.getCause()).getMessage(),
+                    unreachable);
         }
     }
 

@@ -36,10 +36,12 @@ record BrokerSettings(String section, Configuration configuration, TextFileReade
     /** Returns the broker addresses, each with an optional port. */
     List<String> hosts() throws ConfigurationException {
         required("hosts");
-        List<String> hosts = configuration.texts(key("hosts")).stream().map(String::strip).toList();
+        List<String> hosts =
+                configuration.texts(key("hosts")).stream().map(String::strip).toList();
         if (hosts.stream().allMatch(host -> host.matches(HOST))) return hosts;
         // Omit the value from the message, since it may contain a password.
-        throw new ConfigurationException(key("hosts") + " must be a list such as broker1:1234,broker2:1234, without a scheme or user");
+        throw new ConfigurationException(
+                key("hosts") + " must be a list such as broker1:1234,broker2:1234, without a scheme or user");
     }
 
     /**
@@ -49,18 +51,26 @@ record BrokerSettings(String section, Configuration configuration, TextFileReade
      */
     Optional<SSLContext> tls() throws ConfigurationException {
         Map<String, String> variables = new HashMap<>();
-        Map.of("tls_ca_cert", "ca", "tls_client_cert", "cert", "tls_client_key", "key").forEach((name, own) -> {
-            if (!text(name, "").isEmpty()) variables.put(Configuration.variable("https.client." + own), text(name, ""));
-        });
+        Map.of("tls_ca_cert", "ca", "tls_client_cert", "cert", "tls_client_key", "key")
+                .forEach((name, own) -> {
+                    if (!text(name, "").isEmpty())
+                        variables.put(Configuration.variable("https.client." + own), text(name, ""));
+                });
         if (!configuration.flag(key("tls_enabled"), false)) {
             if (variables.isEmpty()) return Optional.empty();
-            throw new ConfigurationException(section + " has certificates configured, but " + key("tls_enabled") + " is not true");
+            throw new ConfigurationException(
+                    section + " has certificates configured, but " + key("tls_enabled") + " is not true");
         }
         variables.put(Configuration.variable("https.client.enabled"), "true");
         try {
-            return Optional.of(new TlsSettings(Configuration.of(variables), files).outgoingHttp().tls().orElseThrow().context());
+            return Optional.of(new TlsSettings(Configuration.of(variables), files)
+                    .outgoingHttp()
+                    .tls()
+                    .orElseThrow()
+                    .context());
         } catch (ConfigurationException invalid) {
-            throw new ConfigurationException("cannot load the certificates of " + section + ": " + invalid.getMessage(), invalid);
+            throw new ConfigurationException(
+                    "cannot load the certificates of " + section + ": " + invalid.getMessage(), invalid);
         }
     }
 }

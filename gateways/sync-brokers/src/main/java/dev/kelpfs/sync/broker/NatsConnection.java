@@ -42,14 +42,16 @@ final class NatsConnection implements BrokerConnection {
 
     private NatsConnection(Connection connection, String subject) throws IOException {
         this.connection = connection;
-        this.stream = connection.jetStream(JetStreamOptions.builder().requestTimeout(ACK_TIMEOUT).build());
+        this.stream = connection.jetStream(
+                JetStreamOptions.builder().requestTimeout(ACK_TIMEOUT).build());
         this.subject = subject;
     }
 
     static NatsConnection connect(Options.Builder options, String subject) throws IOException, InterruptedException {
         Problems problems = new Problems();
         try {
-            return new NatsConnection(Nats.connect(options.errorListener(problems).build()), subject);
+            return new NatsConnection(
+                    Nats.connect(options.errorListener(problems).build()), subject);
         } catch (IOException unreachable) {
             throw new IOException(problems.last.isEmpty() ? unreachable.getMessage() : problems.last, unreachable);
         }
@@ -64,7 +66,10 @@ final class NatsConnection implements BrokerConnection {
     public void send(byte[] message) throws IOException {
         try {
             // The stream deduplicates by message ID, which covers retries after an unknown outcome.
-            stream.publish(subject, message, PublishOptions.builder().messageId(id(message)).build());
+            stream.publish(
+                    subject,
+                    message,
+                    PublishOptions.builder().messageId(id(message)).build());
         } catch (JetStreamApiException rejected) {
             throw new IOException("the stream rejected the message: " + rejected.getErrorDescription(), rejected);
         } catch (IllegalStateException disconnected) {
@@ -72,7 +77,9 @@ final class NatsConnection implements BrokerConnection {
         } catch (IOException failed) {
             if (!String.valueOf(failed.getMessage()).contains("No Responders")) throw failed;
             throw new IOException(
-                    "no JetStream stream captures subject " + subject + "; create one with: nats stream add --subjects=" + subject, failed);
+                    "no JetStream stream captures subject " + subject + "; create one with: nats stream add --subjects="
+                            + subject,
+                    failed);
         }
     }
 

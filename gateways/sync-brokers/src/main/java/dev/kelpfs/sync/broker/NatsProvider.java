@@ -28,27 +28,32 @@ public final class NatsProvider implements MessageQueueProvider {
         BrokerSettings settings = new BrokerSettings(section(), configuration, files);
         String subject = settings.required("subject");
         if (!subject.matches("[^\\s*>.]+(\\.[^\\s*>.]+)*")) {
-            throw new ConfigurationException(
-                    settings.key("subject") + " must be a dot-separated name without whitespace or wildcards, got " + subject);
+            throw new ConfigurationException(settings.key("subject")
+                    + " must be a dot-separated name without whitespace or wildcards, got " + subject);
         }
         List<String> hosts = settings.hosts();
         Optional<SSLContext> tls = settings.tls();
-        return new BrokerQueue(String.join(", ", hosts), () -> NatsConnection.connect(options(settings, hosts, tls), subject));
+        return new BrokerQueue(
+                String.join(", ", hosts), () -> NatsConnection.connect(options(settings, hosts, tls), subject));
     }
 
     private static Options.Builder options(BrokerSettings settings, List<String> hosts, Optional<SSLContext> tls) {
         Options.Builder options = new Options.Builder()
                 .servers(hosts.stream().map(host -> "nats://" + host).toArray(String[]::new))
-                .connectionName("kelp").connectionTimeout(CONNECT_TIMEOUT)
+                .connectionName("kelp")
+                .connectionTimeout(CONNECT_TIMEOUT)
                 // BrokerQueue handles reconnection. Discovered servers are ignored because no operator has allowed
                 // them.
-                .noReconnect().ignoreDiscoveredServers();
-        tls.ifPresent(context -> options.sslContext(context).dataPortType(NatsSocket.class.getName())
+                .noReconnect()
+                .ignoreDiscoveredServers();
+        tls.ifPresent(context -> options.sslContext(context)
+                .dataPortType(NatsSocket.class.getName())
                 .hostnameResolveMode(Options.HostnameResolveMode.HappyEyeballs));
         String token = settings.text("token", "");
         String user = settings.text("username", "");
         if (!token.isEmpty()) options.token(token.toCharArray());
-        else if (!user.isEmpty()) options.userInfo(user.toCharArray(), settings.text("password", "").toCharArray());
+        else if (!user.isEmpty())
+            options.userInfo(user.toCharArray(), settings.text("password", "").toCharArray());
         return options;
     }
 }

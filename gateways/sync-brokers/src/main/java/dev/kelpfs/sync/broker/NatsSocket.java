@@ -26,7 +26,8 @@ public final class NatsSocket extends SocketDataPort {
 
     @Override
     public void upgradeToSecure() throws IOException {
-        SSLSocket secure = (SSLSocket) requireNonNull(context).getSocketFactory().createSocket(socket, host, port, true);
+        SSLSocket secure =
+                (SSLSocket) requireNonNull(context).getSocketFactory().createSocket(socket, host, port, true);
         SSLParameters parameters = secure.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         secure.setSSLParameters(parameters);

@@ -26,14 +26,16 @@ import org.junit.jupiter.api.Test;
 class BrokerProvidersTest {
     private static final TestAuthority AUTHORITY = TestAuthority.named("brokers");
     private static final TestAuthority.Issued BROKER = AUTHORITY.issue("broker");
-    private static final Map<String, String> TEXTS = Map.of(
-            "ca.crt", AUTHORITY.certificate(), "broker.crt", BROKER.certificate(), "broker.key", BROKER.key());
+    private static final Map<String, String> TEXTS =
+            Map.of("ca.crt", AUTHORITY.certificate(), "broker.crt", BROKER.certificate(), "broker.key", BROKER.key());
     private static final TextFileReader FILES = file -> Optional.ofNullable(TEXTS.get(file.toString()));
-    private static final Map<String, Map<String, String>> VALID_SETTINGS = Map.of("nats", Map.of("subject", "s"), "amqp", Map.of("exchange", "e"));
+    private static final Map<String, Map<String, String>> VALID_SETTINGS =
+            Map.of("nats", Map.of("subject", "s"), "amqp", Map.of("exchange", "e"));
 
     private static MessageQueue open(String kind, Map<String, String> settings) throws ConfigurationException {
         Map<String, String> variables = new HashMap<>();
-        settings.forEach((name, value) -> variables.put(Configuration.variable("notification." + kind + "." + name), value));
+        settings.forEach(
+                (name, value) -> variables.put(Configuration.variable("notification." + kind + "." + name), value));
         return NotificationSettings.openMessages(kind, Configuration.of(variables), FILES);
     }
 
@@ -45,7 +47,9 @@ class BrokerProvidersTest {
     }
 
     private static void assertRejected(String kind, String message, String... settings) {
-        assertThatThrownBy(() -> open(kind, with(kind, settings)).close()).as(message).hasMessageContaining(message)
+        assertThatThrownBy(() -> open(kind, with(kind, settings)).close())
+                .as(message)
+                .hasMessageContaining(message)
                 .hasMessageNotContaining("secret");
     }
 
@@ -55,7 +59,8 @@ class BrokerProvidersTest {
         assertRejected("amqp", "set notification.amqp.exchange", "exchange", "");
         for (String kind : VALID_SETTINGS.keySet()) {
             assertRejected(kind, kind + ".hosts is missing", "hosts", "");
-            assertRejected(kind, kind + ".hosts must be a list such as broker1", "hosts", "localhost:1,user:secret@localhost");
+            assertRejected(
+                    kind, kind + ".hosts must be a list such as broker1", "hosts", "localhost:1,user:secret@localhost");
             assertRejected(kind, kind + ".tls_enabled is not true", "tls_ca_cert", "ca.crt");
             assertRejected(kind, "away.crt", "tls_enabled", "true", "tls_ca_cert", "away.crt");
         }
@@ -65,7 +70,8 @@ class BrokerProvidersTest {
     void reportsUnreachableBroker() throws Exception {
         for (String kind : VALID_SETTINGS.keySet()) {
             try (MessageQueue queue = open(kind, with(kind))) {
-                assertThatThrownBy(() -> queue.send("k", "{}")).hasMessageStartingWith("localhost:1 is unreachable: ")
+                assertThatThrownBy(() -> queue.send("k", "{}"))
+                        .hasMessageStartingWith("localhost:1 is unreachable: ")
                         .hasMessageContaining("refused");
             }
         }
@@ -74,13 +80,16 @@ class BrokerProvidersTest {
     @Test
     void verifiesHostnameBeforeSendingCredentials() throws Exception {
         Map<String, String> greetings = Map.of(
-                "nats", "INFO {\"server_id\":\"N\",\"version\":\"2.12.0\",\"headers\":true,\"tls_required\":true,\"max_payload\":1000}\r\n",
+                "nats",
+                        "INFO {\"server_id\":\"N\",\"version\":\"2.12.0\",\"headers\":true,\"tls_required\":true,\"max_payload\":1000}\r\n",
                 "amqp", "");
         for (String kind : greetings.keySet()) {
             // Listen on all addresses; the certificate is valid only for 127.0.0.1.
             try (ServerSocket socket = new ServerSocket(0)) {
                 BlockingQueue<String> received = broker(socket, greetings.get(kind));
-                String[] tls = {"tls_enabled", "true", "tls_ca_cert", "ca.crt", "hosts", "127.0.0.2:" + socket.getLocalPort()};
+                String[] tls = {
+                    "tls_enabled", "true", "tls_ca_cert", "ca.crt", "hosts", "127.0.0.2:" + socket.getLocalPort()
+                };
                 try (MessageQueue queue = open(kind, with(kind, tls))) {
                     assertThatThrownBy(() -> queue.send("k", "{}")).as(kind).hasMessageContaining("127.0.0.2 found");
                 }
@@ -107,8 +116,15 @@ class BrokerProvidersTest {
      */
     private static BlockingQueue<String> broker(ServerSocket socket, String greeting) throws ConfigurationException {
         Map<String, String> settings = Map.of(
-                Configuration.variable("https.s3.cert"), "broker.crt", Configuration.variable("https.s3.key"), "broker.key");
-        SSLContext context = new TlsSettings(Configuration.of(settings), FILES).server("s3").http().orElseThrow().context();
+                Configuration.variable("https.s3.cert"),
+                "broker.crt",
+                Configuration.variable("https.s3.key"),
+                "broker.key");
+        SSLContext context = new TlsSettings(Configuration.of(settings), FILES)
+                .server("s3")
+                .http()
+                .orElseThrow()
+                .context();
         BlockingQueue<String> received = new LinkedBlockingQueue<>();
         Thread.ofVirtual().start(() -> {
             while (!socket.isClosed()) {

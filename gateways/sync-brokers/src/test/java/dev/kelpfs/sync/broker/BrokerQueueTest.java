@@ -99,7 +99,8 @@ class BrokerQueueTest {
             mayConnect.await();
             return broker.connect();
         });
-        Thread sender = Thread.ofVirtual().start(() -> assertThatThrownBy(() -> queue.send("k", "m")).isInstanceOf(IOException.class));
+        Thread sender = Thread.ofVirtual()
+                .start(() -> assertThatThrownBy(() -> queue.send("k", "m")).isInstanceOf(IOException.class));
         isConnecting.await();
         sender.interrupt();
         sender.join();

@@ -84,12 +84,16 @@ public final class KafkaProvider implements QueueProvider {
     private static void login(Configuration configuration, Map<String, String> settings) throws ConfigurationException {
         String mechanism = configuration.text(SECTION + ".sasl_mechanism", "PLAIN");
         if (!MECHANISMS.contains(mechanism)) {
-            throw new ConfigurationException(SECTION + ".sasl_mechanism must be one of " + MECHANISMS + ", got " + mechanism);
+            throw new ConfigurationException(
+                    SECTION + ".sasl_mechanism must be one of " + MECHANISMS + ", got " + mechanism);
         }
         String module = mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
         settings.put("sasl.mechanism", mechanism);
-        settings.put("sasl.jaas.config", "org.apache.kafka.common.security." + module + " required username="
-                + quoted(configuration, "sasl_username") + " password=" + quoted(configuration, "sasl_password") + ";");
+        settings.put(
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security." + module + " required username="
+                        + quoted(configuration, "sasl_username") + " password=" + quoted(configuration, "sasl_password")
+                        + ";");
     }
 
     private static String quoted(Configuration configuration, String key) {
@@ -97,7 +101,8 @@ public final class KafkaProvider implements QueueProvider {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
-    private static void encryption(Configuration configuration, Map<String, String> settings) throws ConfigurationException {
+    private static void encryption(Configuration configuration, Map<String, String> settings)
+            throws ConfigurationException {
         String authority = configuration.text(SECTION + ".tls_ca_cert", "");
         if (!authority.isEmpty()) {
             settings.put("ssl.truststore.type", "PEM");
@@ -105,10 +110,13 @@ public final class KafkaProvider implements QueueProvider {
         }
         for (String key : List.of("tls_client_cert", "tls_client_key")) {
             if (configuration.text(SECTION + "." + key, "").isEmpty()) continue;
-            throw new ConfigurationException(SECTION + "." + key + " is set, but this release does not support client certificates for Kafka; use sasl_enabled");
+            throw new ConfigurationException(SECTION + "." + key
+                    + " is set, but this release does not support client certificates for Kafka; use sasl_enabled");
         }
         if (configuration.flag(SECTION + ".tls_insecure_skip_verify", false)) {
-            throw new ConfigurationException(SECTION + ".tls_insecure_skip_verify is not supported, because it would let anyone read and modify the" + " traffic; set tls_ca_cert to the CA certificate");
+            throw new ConfigurationException(SECTION
+                    + ".tls_insecure_skip_verify is not supported, because it would let anyone read and modify the"
+                    + " traffic; set tls_ca_cert to the CA certificate");
         }
     }
 }

@@ -81,7 +81,8 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
 
     private void send(String key, byte[] value) throws IOException {
         try {
-            producer().send(new ProducerRecord<>(topic, key, value))
+            producer()
+                    .send(new ProducerRecord<>(topic, key, value))
                     .get(2 * DELIVERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -101,7 +102,8 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
      */
     private IOException failure(String key, Throwable cause) {
         if (cause instanceof RecordTooLargeException) {
-            return new RejectedException("topic " + topic + " rejected the change to " + key + ": " + cause.getMessage());
+            return new RejectedException(
+                    "topic " + topic + " rejected the change to " + key + ": " + cause.getMessage());
         }
         Throwable root = cause;
         while (root.getCause() != null) root = root.getCause();

@@ -67,7 +67,8 @@ final class KafkaSource implements ChangeQueue {
     public List<Change> next() throws IOException {
         List<Change> changes = new ArrayList<>();
         try {
-            for (ConsumerRecord<String, byte[]> message : consumer.poll(POLL_TIMEOUT)) change(message).ifPresent(changes::add);
+            for (ConsumerRecord<String, byte[]> message : consumer.poll(POLL_TIMEOUT))
+                change(message).ifPresent(changes::add);
             if (changes.isEmpty()) probeBrokers();
             return changes;
         } catch (InterruptException | WakeupException closing) {
@@ -89,14 +90,20 @@ final class KafkaSource implements ChangeQueue {
         byte @Nullable [] event = message.value();
         try {
             if (path != null && path.startsWith("/") && event != null) {
-                return Change.of(SubscribeMetadataResponse.newBuilder().setDirectory(path.substring(0, Math.max(1, path.lastIndexOf('/'))))
+                return Change.of(SubscribeMetadataResponse.newBuilder()
+                        .setDirectory(path.substring(0, Math.max(1, path.lastIndexOf('/'))))
                         .setEventNotification(EventNotification.parseFrom(event))
-                        .setTsNs(TimeUnit.MILLISECONDS.toNanos(message.timestamp())).build());
+                        .setTsNs(TimeUnit.MILLISECONDS.toNanos(message.timestamp()))
+                        .build());
             }
         } catch (InvalidProtocolBufferException other) {
             // Another producer also writes to this topic.
         }
-        LOG.warn("{}: the message at offset {} of partition {} is not a file change", name(), message.offset(), message.partition());
+        LOG.warn(
+                "{}: the message at offset {} of partition {} is not a file change",
+                name(),
+                message.offset(),
+                message.partition());
         return Optional.empty();
     }
 
@@ -107,7 +114,8 @@ final class KafkaSource implements ChangeQueue {
         } catch (InterruptException | WakeupException closing) {
             throw new InterruptedIOException("interrupted while committing offsets");
         } catch (KafkaException unreachable) {
-            throw new IOException("failed to commit offsets for " + name() + ": " + unreachable.getMessage(), unreachable);
+            throw new IOException(
+                    "failed to commit offsets for " + name() + ": " + unreachable.getMessage(), unreachable);
         }
     }
 

@@ -47,10 +47,14 @@ final class KafkaBroker implements AutoCloseable {
                 transaction.state.log.replication.factor=1
                 transaction.state.log.min.isr=1
                 group.initial.rebalance.delay.ms=0
-                """.replace("PASSWORD", PASSWORD.replace("\\", "\\\\").replace("\"", "\\\"").replace("\\", "\\\\"))
+                """.replace(
+                        "PASSWORD",
+                        PASSWORD.replace("\\", "\\\\").replace("\"", "\\\"").replace("\\", "\\\\"))
                 .replace("CLIENTS", String.valueOf(ports.http()))
-                .replace("127.0.0.1:CONTROLLER", "127.0.0.1:" + ports.grpc()).replace("DIRECTORY", directory.toString()));
-        try (ManagedProcess format = run("format", "kafka.tools.StorageTool", "format", "-t", "AAAAAAAAAAAAAAAAAAAAAQ", "-c")) {
+                .replace("127.0.0.1:CONTROLLER", "127.0.0.1:" + ports.grpc())
+                .replace("DIRECTORY", directory.toString()));
+        try (ManagedProcess format =
+                run("format", "kafka.tools.StorageTool", "format", "-t", "AAAAAAAAAAAAAAAAAAAAAQ", "-c")) {
             Await.until("the log directory is formatted", Await.MAX_TIMEOUT, () -> !format.isAlive());
         }
         this.process = start();
@@ -58,15 +62,25 @@ final class KafkaBroker implements AutoCloseable {
 
     static KafkaBroker start(Path directory) throws IOException, InterruptedException {
         String jars = System.getProperty("kelp.kafka", "");
-        if (jars.isEmpty()) abort("skipping Kafka tests: -Dkelp.kafka is not set to a directory with the broker jars;" + " gateways/sync-kafka/real-kafka downloads them");
+        if (jars.isEmpty())
+            abort("skipping Kafka tests: -Dkelp.kafka is not set to a directory with the broker jars;"
+                    + " gateways/sync-kafka/real-kafka downloads them");
         return new KafkaBroker(directory, jars);
     }
 
     private ManagedProcess run(String name, String... program) {
-        ProcessPlan plan = ProcessPlan.of(name, directory, List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1", "-cp", jars + "/*"));
-        return ManagedProcess.start(plan.withArguments(program).withArguments(directory.resolve("broker.properties").toString()));
+        ProcessPlan plan = ProcessPlan.of(
+                name,
+                directory,
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx256m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        jars + "/*"));
+        return ManagedProcess.start(plan.withArguments(program)
+                .withArguments(directory.resolve("broker.properties").toString()));
     }
 
     private ManagedProcess start() throws InterruptedException {

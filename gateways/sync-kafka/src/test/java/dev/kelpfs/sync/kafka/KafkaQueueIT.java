@@ -41,17 +41,26 @@ class KafkaQueueIT {
     }
 
     private static Notification created(String name) {
-        return new Notification("/a/" + name, Notification.Type.CREATE, EventNotification.newBuilder()
-                .setNewEntry(Entry.newBuilder().setName(name)).setNewParentPath("/a").build());
+        return new Notification(
+                "/a/" + name,
+                Notification.Type.CREATE,
+                EventNotification.newBuilder()
+                        .setNewEntry(Entry.newBuilder().setName(name))
+                        .setNewParentPath("/a")
+                        .build());
     }
 
     @Test
     void rejectsInvalidSettings() {
-        assertThatThrownBy(() -> queue(Map.of("TOPIC", "t"))).hasMessageContaining("notification.kafka.hosts is missing");
-        assertThatThrownBy(() -> queue(Map.of("HOSTS", "localhost:1"))).hasMessageContaining("notification.kafka.topic is missing");
-        assertThatThrownBy(() -> queue(Map.of("HOSTS", "localhost:1", "TOPIC", "t", "SASL_ENABLED", "true", "SASL_MECHANISM", "OTHER")))
+        assertThatThrownBy(() -> queue(Map.of("TOPIC", "t")))
+                .hasMessageContaining("notification.kafka.hosts is missing");
+        assertThatThrownBy(() -> queue(Map.of("HOSTS", "localhost:1")))
+                .hasMessageContaining("notification.kafka.topic is missing");
+        assertThatThrownBy(() -> queue(Map.of(
+                        "HOSTS", "localhost:1", "TOPIC", "t", "SASL_ENABLED", "true", "SASL_MECHANISM", "OTHER")))
                 .hasMessageContaining("SCRAM-SHA-256");
-        assertThatThrownBy(() -> queue(Map.of("HOSTS", "localhost:1", "TOPIC", "t", "TLS_ENABLED", "true", "TLS_CLIENT_CERT", "c.pem")))
+        assertThatThrownBy(() -> queue(Map.of(
+                        "HOSTS", "localhost:1", "TOPIC", "t", "TLS_ENABLED", "true", "TLS_CLIENT_CERT", "c.pem")))
                 .hasMessageContaining("tls_client_cert");
     }
 
@@ -69,9 +78,13 @@ class KafkaQueueIT {
             broker.restart();
             Await.until("the broker accepts changes again", Await.MAX_TIMEOUT, () -> trySend(queue, "second"));
 
-            assertThat(read(broker, "/a/second")).containsSubsequence("/a/first", "/a/second").doesNotContain("/a/refused");
+            assertThat(read(broker, "/a/second"))
+                    .containsSubsequence("/a/first", "/a/second")
+                    .doesNotContain("/a/refused");
             Await.until("the third change is accepted", Await.MAX_TIMEOUT, () -> trySend(queue, "third"));
-            assertThat(read(broker, "/a/third")).as("only uncommitted changes are redelivered").containsOnly("/a/third");
+            assertThat(read(broker, "/a/third"))
+                    .as("only uncommitted changes are redelivered")
+                    .containsOnly("/a/third");
         }
     }
 
@@ -79,7 +92,8 @@ class KafkaQueueIT {
     private static void assertSendsGenericMessages(KafkaBroker broker) throws Exception {
         Map<String, String> settings = new HashMap<>(login(broker, KafkaBroker.PASSWORD));
         settings.put("TOPIC", "events");
-        try (MessageQueue events = NotificationSettings.openMessages("kafka", configuration(settings), file -> Optional.empty())) {
+        try (MessageQueue events =
+                NotificationSettings.openMessages("kafka", configuration(settings), file -> Optional.empty())) {
             Await.until("the message is accepted", Await.MAX_TIMEOUT, () -> {
                 events.send("photos/a", "{}");
                 return true;
@@ -87,15 +101,26 @@ class KafkaQueueIT {
         }
         String password = KafkaBroker.PASSWORD.replace("\\", "\\\\").replace("\"", "\\\"");
         Map<String, Object> reader = Map.of(
-                "bootstrap.servers", broker.address(), "group.id", "events", "auto.offset.reset", "earliest",
-                "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config",
-                "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"" + KafkaBroker.USER + "\" password=\""
-                        + password + "\";");
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(reader, new StringDeserializer(), new StringDeserializer())) {
+                "bootstrap.servers",
+                broker.address(),
+                "group.id",
+                "events",
+                "auto.offset.reset",
+                "earliest",
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"" + KafkaBroker.USER
+                        + "\" password=\"" + password + "\";");
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(reader, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("events"));
             List<String> read = new ArrayList<>();
             Await.until("the message is read", Await.MAX_TIMEOUT, () -> {
-                consumer.poll(Duration.ofSeconds(1)).forEach(message -> read.add(message.key() + " " + message.value()));
+                consumer.poll(Duration.ofSeconds(1))
+                        .forEach(message -> read.add(message.key() + " " + message.value()));
                 return !read.isEmpty();
             });
             assertThat(read).containsOnly("photos/a {}");
@@ -103,8 +128,17 @@ class KafkaQueueIT {
     }
 
     private static Map<String, String> login(KafkaBroker broker, String password) {
-        return Map.of("HOSTS", broker.address(), "TOPIC", "changes", "SASL_ENABLED", "true", "SASL_USERNAME", KafkaBroker.USER,
-                "SASL_PASSWORD", password);
+        return Map.of(
+                "HOSTS",
+                broker.address(),
+                "TOPIC",
+                "changes",
+                "SASL_ENABLED",
+                "true",
+                "SASL_USERNAME",
+                KafkaBroker.USER,
+                "SASL_PASSWORD",
+                password);
     }
 
     /**
@@ -114,7 +148,8 @@ class KafkaQueueIT {
      */
     private static List<String> read(KafkaBroker broker, String last) throws Exception {
         List<String> paths = new ArrayList<>();
-        try (ChangeQueue source = NotificationSettings.openSource(configuration(login(broker, KafkaBroker.PASSWORD)), "reader")) {
+        try (ChangeQueue source =
+                NotificationSettings.openSource(configuration(login(broker, KafkaBroker.PASSWORD)), "reader")) {
             Await.until("the change to " + last + " is read", Await.MAX_TIMEOUT, () -> {
                 for (Change change : source.next()) paths.addAll(change.paths());
                 return paths.contains(last);

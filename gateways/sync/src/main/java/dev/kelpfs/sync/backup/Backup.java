@@ -43,8 +43,14 @@ public final class Backup implements AutoCloseable {
      *     that path
      */
     public record Options(
-            String directory, List<String> excluded, Predicate<String> isExcluded, boolean appliesDeletions, Optional<ZoneId> zone,
-            long bytesPerSecond, Optional<Instant> from, boolean startsFresh) {
+            String directory,
+            List<String> excluded,
+            Predicate<String> isExcluded,
+            boolean appliesDeletions,
+            Optional<ZoneId> zone,
+            long bytesPerSecond,
+            Optional<Instant> from,
+            boolean startsFresh) {
         public Options {
             excluded = List.copyOf(excluded);
         }
@@ -64,16 +70,27 @@ public final class Backup implements AutoCloseable {
      *     files
      */
     public static Backup start(
-            FilerClient filer, Sink sink, Options options, InstantSource clock, Ticker ticker, RandomGenerator random) throws IOException {
+            FilerClient filer, Sink sink, Options options, InstantSource clock, Ticker ticker, RandomGenerator random)
+            throws IOException {
         sink.check();
         Scope scope = scope(filer, options);
-        OffsetStore offsets = new OffsetStore(filer, offsetKey(filer, scope.directory(), sink, options.startsFresh, random));
+        OffsetStore offsets =
+                new OffsetStore(filer, offsetKey(filer, scope.directory(), sink, options.startsFresh, random));
         if (options.from.isPresent()) offsets.setOffset(EpochNanos.of(options.from.get()));
         return new Backup(ChangeFollower.start(
                 new ChangeFollower.Options(
-                        scope.directory(), sink.address(), "backup_" + sink.name(), random.nextInt(1, Integer.MAX_VALUE), scope, 0,
+                        scope.directory(),
+                        sink.address(),
+                        "backup_" + sink.name(),
+                        random.nextInt(1, Integer.MAX_VALUE),
+                        scope,
+                        0,
                         PARALLEL),
-                filer, target(filer, scope, sink, options, EpochNanos.now(clock), ticker), offsets, clock, ticker));
+                filer,
+                target(filer, scope, sink, options, EpochNanos.now(clock), ticker),
+                offsets,
+                clock,
+                ticker));
     }
 
     /**
@@ -83,8 +100,8 @@ public final class Backup implements AutoCloseable {
      * @param queue the queue, which the caller must close after the follower
      * @param options the options, without a start time, because the queue tracks the position
      */
-    public static QueueFollower startFromQueue(FilerClient filer, ChangeQueue queue, Sink sink, Options options, Ticker ticker)
-            throws IOException {
+    public static QueueFollower startFromQueue(
+            FilerClient filer, ChangeQueue queue, Sink sink, Options options, Ticker ticker) throws IOException {
         sink.check();
         Scope scope = scope(filer, options);
         OffsetStore failures = new OffsetStore(filer, ByteString.copyFromUtf8("replicate." + sink.address()));
@@ -95,7 +112,8 @@ public final class Backup implements AutoCloseable {
 
     private static Scope scope(FilerClient filer, Options options) throws IOException {
         String buckets = filer.configuration().getDirBuckets();
-        List<String> excluded = Stream.concat(options.excluded.stream(), Scope.SECRETS.stream()).toList();
+        List<String> excluded =
+                Stream.concat(options.excluded.stream(), Scope.SECRETS.stream()).toList();
         return new Scope(options.directory, excluded, buckets.isEmpty() ? "/buckets" : buckets);
     }
 
@@ -103,11 +121,18 @@ public final class Backup implements AutoCloseable {
             FilerClient filer, Scope scope, Sink sink, Options options, long startNanos, Ticker ticker) {
         SinkPaths paths = new SinkPaths(options.isExcluded.or(LocalSink::isId), options.zone);
         return new BackupTarget(
-                filer, scope, paths, sink, options.appliesDeletions, new ByteRate(options.bytesPerSecond, ticker), startNanos);
+                filer,
+                scope,
+                paths,
+                sink,
+                options.appliesDeletions,
+                new ByteRate(options.bytesPerSecond, ticker),
+                startNanos);
     }
 
     /** Returns the key of the stored offset, which combines the sink's address with the ID stored in the sink. */
-    private static ByteString offsetKey(FilerClient filer, String directory, Sink sink, boolean startsFresh, RandomGenerator random)
+    private static ByteString offsetKey(
+            FilerClient filer, String directory, Sink sink, boolean startsFresh, RandomGenerator random)
             throws IOException {
         ByteString address = offsetKey(directory, sink);
         boolean isKnown = !filer.value(address).isEmpty();

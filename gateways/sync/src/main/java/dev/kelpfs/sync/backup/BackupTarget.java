@@ -34,7 +34,13 @@ final class BackupTarget implements ChangeTarget {
      * @param startNanos the startup time; a change older than this may already have been applied, along with later ones
      */
     BackupTarget(
-            FilerClient source, Scope scope, SinkPaths paths, Sink sink, boolean appliesDeletions, ByteRate rate, long startNanos) {
+            FilerClient source,
+            Scope scope,
+            SinkPaths paths,
+            Sink sink,
+            boolean appliesDeletions,
+            ByteRate rate,
+            long startNanos) {
         this.source = source;
         this.scope = scope;
         this.paths = paths;
@@ -85,20 +91,24 @@ final class BackupTarget implements ChangeTarget {
         if (change.after().isPresent()) {
             Located located = change.after().get();
             // For a change from before startup, copy the current entry, because the old data may already be deleted.
-            Optional<Entry> entry = change.timeNanos() < startNanos ? source.find(located.path()) : Optional.of(located.entry());
+            Optional<Entry> entry =
+                    change.timeNanos() < startNanos ? source.find(located.path()) : Optional.of(located.entry());
             if (entry.isPresent()) put(new Located(located.path(), entry.get()));
         }
         if (!appliesDeletions || change.before().isEmpty()) return;
         Located before = change.before().get();
         boolean isRemoved = change.after().isEmpty() || change.isRename();
         // The file was deleted, but the directory of the same name still has entries.
-        boolean isEmptied = !isRemoved && hasContent(before.entry()) && !hasContent(change.after().get().entry());
+        boolean isEmptied = !isRemoved
+                && hasContent(before.entry())
+                && !hasContent(change.after().get().entry());
         if (isRemoved || isEmptied) delete(change, before, isRemoved);
     }
 
     @Override
     public void copy(Located located) throws IOException {
-        Optional<String> object = versions.objectOf(located.path(), located.entry().getIsDirectory());
+        Optional<String> object =
+                versions.objectOf(located.path(), located.entry().getIsDirectory());
         if (object.isPresent()) {
             if (VersionedObjects.isFolder(located.path(), object.get())) putLatest(object.get(), true);
             return;
@@ -115,7 +125,8 @@ final class BackupTarget implements ChangeTarget {
      * not count toward its size.
      */
     private static boolean hasContent(Entry entry) {
-        boolean hasInlineContent = !entry.getContent().isEmpty() && entry.getAttributes().getFileSize() > 0;
+        boolean hasInlineContent =
+                !entry.getContent().isEmpty() && entry.getAttributes().getFileSize() > 0;
         return !entry.getIsDirectory() || entry.getChunksCount() > 0 || hasInlineContent;
     }
 
@@ -133,7 +144,8 @@ final class BackupTarget implements ChangeTarget {
             throw new IOException(located.path() + " is a symbolic link, which a file backup cannot store");
         }
         if (EntryContent.isEncryptedByGateway(entry)) {
-            throw new IOException(located.path() + " was encrypted by the S3 gateway and stays readable only when replicated to another cluster");
+            throw new IOException(located.path()
+                    + " was encrypted by the S3 gateway and stays readable only when replicated to another cluster");
         }
         sink.put(path.get(), entry, (offset, length) -> rate.limit(source.data().open(entry, offset, length)));
     }

@@ -51,7 +51,7 @@ final class BucketSink implements Sink {
     public void check() throws IOException {
         try {
             // List a prefix that matches no object, to keep the response small.
-            storage.list(bucket, prefix + ".kelp-check", object -> { });
+            storage.list(bucket, prefix + ".kelp-check", object -> {});
         } catch (StorageUnavailableException failed) {
             if (failed.isRejection()) throw failed;
         }
@@ -64,13 +64,20 @@ final class BucketSink implements Sink {
     @Override
     public boolean has(String path, Entry entry) throws IOException {
         Optional<RemoteObject> object = storage.find(bucket, prefix + path);
-        return object.isPresent() && object.get().bytes() == Sink.size(entry)
+        return object.isPresent()
+                && object.get().bytes() == Sink.size(entry)
                 && object.get().modifiedEpochSeconds() > entry.getAttributes().getMtime();
     }
 
     @Override
     public void put(String path, Entry entry, Content content) throws IOException {
-        ObjectUpload.put(storage, bucket, prefix + path, content::open, Sink.size(entry), entry.getAttributes().getMime());
+        ObjectUpload.put(
+                storage,
+                bucket,
+                prefix + path,
+                content::open,
+                Sink.size(entry),
+                entry.getAttributes().getMime());
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.random.RandomGenerator;
 public final class LocalSink implements Sink {
     /** Prefix of incomplete files. Those left by a crashed process can safely be removed. */
     private static final String TEMP_PREFIX = ".seaweedfs-tmp-";
+
     private static final String ID_PREFIX = ".kelp-backup-";
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int OTHERS_WRITE = 0002;
@@ -62,7 +63,9 @@ public final class LocalSink implements Sink {
             if (isId(name)) return name.substring(ID_PREFIX.length());
         }
         if (isExpected && names.isEmpty()) {
-            throw new IOException(root + " is empty, but the filer has a record of a backup there;" + " check that its disk is mounted. If this is a different directory or the backup was deleted," + " add -initialSnapshot to copy all files");
+            throw new IOException(root + " is empty, but the filer has a record of a backup there;"
+                    + " check that its disk is mounted. If this is a different directory or the backup was deleted,"
+                    + " add -initialSnapshot to copy all files");
         }
         String id = HexFormat.of().toHexDigits(random.nextLong());
         disk.createDirectories(root);
@@ -74,7 +77,9 @@ public final class LocalSink implements Sink {
     @Override
     public boolean has(String path, Entry entry) throws IOException {
         Path file = root.resolve(path);
-        return disk.exists(file) && !disk.isDirectory(file) && disk.size(file) == Sink.size(entry)
+        return disk.exists(file)
+                && !disk.isDirectory(file)
+                && disk.size(file) == Sink.size(entry)
                 && disk.modifiedEpochSeconds(file) == entry.getAttributes().getMtime();
     }
 
@@ -83,13 +88,15 @@ public final class LocalSink implements Sink {
         Path target = root.resolve(path);
         Path directory = target.getParent();
         if (directory == null) throw new IOException("\"" + target + "\" is not a file path");
-        if (disk.isDirectory(target)) throw new IOException(target + " is a directory and cannot be replaced by a file");
+        if (disk.isDirectory(target))
+            throw new IOException(target + " is a directory and cannot be replaced by a file");
         disk.createDirectories(directory);
         Path temporary = directory.resolve(TEMP_PREFIX + counter.incrementAndGet());
         disk.delete(temporary);
         boolean isComplete = false;
         try {
-            try (DiskFile file = disk.open(temporary, Open.CREATE_NEW); InputStream in = content.open(0, Sink.size(entry))) {
+            try (DiskFile file = disk.open(temporary, Open.CREATE_NEW);
+                    InputStream in = content.open(0, Sink.size(entry))) {
                 // Set the permissions first, so that the content is never readable by anyone who cannot read the
                 // original.
                 disk.setPermissions(temporary, permissions(entry, 0600));
@@ -108,7 +115,9 @@ public final class LocalSink implements Sink {
     private static void copy(InputStream content, DiskFile file) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         long written = 0;
-        for (int read = content.readNBytes(buffer, 0, buffer.length); read > 0; read = content.readNBytes(buffer, 0, buffer.length)) {
+        for (int read = content.readNBytes(buffer, 0, buffer.length);
+                read > 0;
+                read = content.readNBytes(buffer, 0, buffer.length)) {
             file.write(ByteBuffer.wrap(buffer, 0, read), written);
             written += read;
         }

@@ -19,12 +19,15 @@ record SinkPaths(Predicate<String> isExcluded, Optional<ZoneId> zone) {
     Optional<String> of(String relativePath, Entry entry) {
         if (isExcluded.test(relativePath)) return Optional.empty();
         for (String part : relativePath.split("/", -1)) {
-            if (List.of("", ".", "..").contains(part)) throw new IllegalArgumentException("invalid backup path: \"" + relativePath + "\"");
+            if (List.of("", ".", "..").contains(part))
+                throw new IllegalArgumentException("invalid backup path: \"" + relativePath + "\"");
         }
         if (zone.isEmpty()) return Optional.of(relativePath);
         // In dated backups, directories are created implicitly by their files.
         if (entry.getIsDirectory()) return Optional.empty();
-        return Optional.of(Instant.ofEpochSecond(entry.getAttributes().getMtime()).atZone(zone.get()).toLocalDate() + "/" + relativePath);
+        return Optional.of(Instant.ofEpochSecond(entry.getAttributes().getMtime())
+                        .atZone(zone.get())
+                        .toLocalDate() + "/" + relativePath);
     }
 
     boolean areDated() {

@@ -21,15 +21,38 @@ public final class SinkSettings {
                     KnownKey.read("source.filer", "enabled", "grpcAddress", "directory", "excludeDirectories"),
                     KnownKey.read("sink.local", "enabled", "directory", "is_incremental"),
                     KnownKey.read("sink.local_incremental", "enabled", "directory", "is_incremental"),
-                    KnownKey.read("sink.s3", "enabled", "is_incremental", "aws_access_key_id", "aws_secret_access_key", "region", "bucket",
-                            "directory", "endpoint", "s3_force_path_style"),
-                    KnownKey.read("sink.google_cloud_storage", "enabled", "is_incremental", "google_application_credentials", "bucket",
+                    KnownKey.read(
+                            "sink.s3",
+                            "enabled",
+                            "is_incremental",
+                            "aws_access_key_id",
+                            "aws_secret_access_key",
+                            "region",
+                            "bucket",
+                            "directory",
+                            "endpoint",
+                            "s3_force_path_style"),
+                    KnownKey.read(
+                            "sink.google_cloud_storage",
+                            "enabled",
+                            "is_incremental",
+                            "google_application_credentials",
+                            "bucket",
                             "directory"),
-                    KnownKey.read("sink.azure", "enabled", "is_incremental", "account_name", "account_key", "endpoint", "container",
+                    KnownKey.read(
+                            "sink.azure",
+                            "enabled",
+                            "is_incremental",
+                            "account_name",
+                            "account_key",
+                            "endpoint",
+                            "container",
                             "directory"))
-            .flatMap(List::stream).toList();
+            .flatMap(List::stream)
+            .toList();
 
-    private static final List<String> SUPPORTED = List.of("local", "local_incremental", "s3", "azure", "google_cloud_storage");
+    private static final List<String> SUPPORTED =
+            List.of("local", "local_incremental", "s3", "azure", "google_cloud_storage");
     private static final List<String> UNSUPPORTED = List.of("filer", "backblaze");
 
     private SinkSettings() {}
@@ -47,33 +70,50 @@ public final class SinkSettings {
      * @param files reads the credential files that a section refers to
      * @throws ConfigurationException unless exactly one sink is enabled, and it is supported and fully configured
      */
-    public static Chosen choose(Configuration configuration, Disk disk, TextFileReader files) throws ConfigurationException {
+    public static Chosen choose(Configuration configuration, Disk disk, TextFileReader files)
+            throws ConfigurationException {
         List<String> enabled = Stream.concat(SUPPORTED.stream(), UNSUPPORTED.stream())
-                .filter(name -> isEnabled(configuration, name)).toList();
+                .filter(name -> isEnabled(configuration, name))
+                .toList();
         if (enabled.size() != 1) {
-            throw new ConfigurationException("replication.toml must enable exactly one sink, such as [sink.local], but enables " + (enabled.isEmpty() ? "none" : String.join(", ", enabled)) + "; run weed scaffold -config=replication for an example");
+            throw new ConfigurationException(
+                    "replication.toml must enable exactly one sink, such as [sink.local], but enables "
+                            + (enabled.isEmpty() ? "none" : String.join(", ", enabled))
+                            + "; run weed scaffold -config=replication for an example");
         }
         String section = "sink." + enabled.getFirst();
         if (UNSUPPORTED.contains(enabled.getFirst())) {
-            throw new ConfigurationException(section + " is enabled but not supported in this release; " + (section.equals("sink.filer") ? "use weed filer.sync to replicate to another cluster" : "use sink.s3 to write to Backblaze"));
+            throw new ConfigurationException(section + " is enabled but not supported in this release; "
+                    + (section.equals("sink.filer")
+                            ? "use weed filer.sync to replicate to another cluster"
+                            : "use sink.s3 to write to Backblaze"));
         }
         boolean isDated = configuration.flag(section + ".is_incremental", false);
-        return new Chosen(switch (enabled.getFirst()) {
-            case "s3" -> bucket("s3", configuration, s3(configuration));
-            case "azure" -> bucket("azure", configuration, azure(configuration));
-            case "google_cloud_storage" -> bucket("google_cloud_storage", configuration, google(configuration, files));
-            default -> new LocalSink(disk, LocalPath.of(required(section + ".directory", "the directory", configuration)));
-        }, isDated);
+        return new Chosen(
+                switch (enabled.getFirst()) {
+                    case "s3" -> bucket("s3", configuration, s3(configuration));
+                    case "azure" -> bucket("azure", configuration, azure(configuration));
+                    case "google_cloud_storage" ->
+                        bucket("google_cloud_storage", configuration, google(configuration, files));
+                    default ->
+                        new LocalSink(
+                                disk, LocalPath.of(required(section + ".directory", "the directory", configuration)));
+                },
+                isDated);
     }
 
-    private static String required(String key, String description, Configuration configuration) throws ConfigurationException {
+    private static String required(String key, String description, Configuration configuration)
+            throws ConfigurationException {
         String value = configuration.text(key, "");
-        if (value.isEmpty()) throw new ConfigurationException(key + " is missing; set it to " + description + " that receives the backup");
+        if (value.isEmpty())
+            throw new ConfigurationException(
+                    key + " is missing; set it to " + description + " that receives the backup");
         return value;
     }
 
     private static RemoteConf.Builder s3(Configuration configuration) throws ConfigurationException {
-        return RemoteConf.newBuilder().setType("s3")
+        return RemoteConf.newBuilder()
+                .setType("s3")
                 .setS3AccessKey(configuration.text("sink.s3.aws_access_key_id", ""))
                 .setS3SecretKey(configuration.text("sink.s3.aws_secret_access_key", ""))
                 .setS3Region(configuration.text("sink.s3.region", ""))
@@ -82,13 +122,15 @@ public final class SinkSettings {
     }
 
     private static RemoteConf.Builder azure(Configuration configuration) {
-        return RemoteConf.newBuilder().setType("azure")
+        return RemoteConf.newBuilder()
+                .setType("azure")
                 .setAzureAccountName(configuration.text("sink.azure.account_name", ""))
                 .setAzureAccountKey(configuration.text("sink.azure.account_key", ""))
                 .setAzureEndpoint(configuration.text("sink.azure.endpoint", ""));
     }
 
-    private static RemoteConf.Builder google(Configuration configuration, TextFileReader files) throws ConfigurationException {
+    private static RemoteConf.Builder google(Configuration configuration, TextFileReader files)
+            throws ConfigurationException {
         String key = "sink.google_cloud_storage.google_application_credentials";
         String credentials = configuration.text(key, "");
         try {
@@ -101,7 +143,8 @@ public final class SinkSettings {
         }
     }
 
-    private static Sink bucket(String name, Configuration configuration, RemoteConf.Builder storage) throws ConfigurationException {
+    private static Sink bucket(String name, Configuration configuration, RemoteConf.Builder storage)
+            throws ConfigurationException {
         String section = "sink." + name;
         String kind = name.equals("azure") ? "container" : "bucket";
         String bucket = required(section + "." + kind, "the " + kind, configuration);

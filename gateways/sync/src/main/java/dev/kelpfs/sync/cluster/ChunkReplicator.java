@@ -33,6 +33,7 @@ final class ChunkReplicator implements AutoCloseable {
     private static final int MEMORY_KIB = 64 << 10;
     /** Allowance for compression and encryption overhead. */
     private static final int SLACK_BYTES = 1 << 10;
+
     private static final long MAX_BYTES = 1 << 30;
 
     private final FilerClient source;
@@ -70,7 +71,8 @@ final class ChunkReplicator implements AutoCloseable {
         ChunkStore from = source.data().chunks(path);
         ChunkStore to = target.data().chunks(path);
         List<FileChunk> sourceChunks = new ChunkManifests(from).resolve(chunks, 0, Long.MAX_VALUE);
-        List<FileChunk> targetChunks = present.isEmpty() ? present : new ChunkManifests(to).resolve(present, 0, Long.MAX_VALUE);
+        List<FileChunk> targetChunks =
+                present.isEmpty() ? present : new ChunkManifests(to).resolve(present, 0, Long.MAX_VALUE);
         Map<String, FileChunk> byId = new HashMap<>();
         Map<String, FileChunk> bySourceId = new HashMap<>();
         for (FileChunk chunk : targetChunks) {
@@ -82,9 +84,13 @@ final class ChunkReplicator implements AutoCloseable {
         for (int i = 0; i < result.length; i++) {
             FileChunk chunk = sourceChunks.get(i);
             // Either chunk may be a copy of the other.
-            FileChunk known = bySourceId.getOrDefault(EntryComparison.id(chunk), byId.get(EntryComparison.sourceId(chunk)));
+            FileChunk known =
+                    bySourceId.getOrDefault(EntryComparison.id(chunk), byId.get(EntryComparison.sourceId(chunk)));
             if (known != null && known.getSize() == chunk.getSize()) {
-                result[i] = known.toBuilder().setOffset(chunk.getOffset()).setModifiedTsNs(chunk.getModifiedTsNs()).build();
+                result[i] = known.toBuilder()
+                        .setOffset(chunk.getOffset())
+                        .setModifiedTsNs(chunk.getModifiedTsNs())
+                        .build();
             } else {
                 copies.put(i, threads.submit(() -> copy(chunk, from, to)));
             }
@@ -93,7 +99,8 @@ final class ChunkReplicator implements AutoCloseable {
         return new Copied(List.of(result), newChunks);
     }
 
-    private static List<FileChunk> await(Map<Integer, Future<FileChunk>> copies, FileChunk[] result, ChunkStore to) throws IOException {
+    private static List<FileChunk> await(Map<Integer, Future<FileChunk>> copies, FileChunk[] result, ChunkStore to)
+            throws IOException {
         List<FileChunk> done = new ArrayList<>();
         IOException failure = null;
         for (Map.Entry<Integer, Future<FileChunk>> copy : copies.entrySet()) {
@@ -123,9 +130,11 @@ final class ChunkReplicator implements AutoCloseable {
     }
 
     private FileChunk copy(FileChunk chunk, ChunkStore from, ChunkStore to) throws IOException, InterruptedException {
-        FileId id = ChunkIds.of(chunk).orElseThrow(() -> new IOException("invalid chunk ID \"" + chunk.getFileId() + "\""));
+        FileId id =
+                ChunkIds.of(chunk).orElseThrow(() -> new IOException("invalid chunk ID \"" + chunk.getFileId() + "\""));
         if (chunk.getSize() < 0 || chunk.getSize() > MAX_BYTES) {
-            throw new IOException("chunk " + id + " has an invalid size of " + Long.toUnsignedString(chunk.getSize()) + " bytes");
+            throw new IOException(
+                    "chunk " + id + " has an invalid size of " + Long.toUnsignedString(chunk.getSize()) + " bytes");
         }
         int kib = (int) Math.min(MEMORY_KIB, ((2 * chunk.getSize()) >> 10) + 1);
         slots.acquire();
@@ -149,11 +158,17 @@ final class ChunkReplicator implements AutoCloseable {
         }
         boolean isEncrypted = !chunk.getCipherKey().isEmpty();
         if (!isEncrypted && stored.length != chunk.getSize()) {
-            throw new IOException("chunk " + id + " has " + stored.length + " bytes at the source, but its entry records " + chunk.getSize());
+            throw new IOException("chunk " + id + " has " + stored.length
+                    + " bytes at the source, but its entry records " + chunk.getSize());
         }
         boolean isGzipped = chunk.getIsCompressed() && !isEncrypted;
         FileId copy = to.put(new StoredForm(isGzipped ? gzip(stored) : stored, isGzipped, false), Placement.DEFAULT);
-        return chunk.toBuilder().clearFid().clearSourceFid().setFileId(copy.toString()).setSourceFileId(id.toString()).build();
+        return chunk.toBuilder()
+                .clearFid()
+                .clearSourceFid()
+                .setFileId(copy.toString())
+                .setSourceFileId(id.toString())
+                .build();
     }
 
     private static byte[] gzip(byte[] content) throws IOException {

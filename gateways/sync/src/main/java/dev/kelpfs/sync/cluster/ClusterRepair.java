@@ -58,7 +58,8 @@ public final class ClusterRepair implements AutoCloseable {
     private final ExecutorService threads;
     private final BiConsumer<String, IOException> failed;
 
-    private ClusterRepair(Source fromA, Optional<Source> fromB, int parallel, long nowNanos, BiConsumer<String, IOException> failed) {
+    private ClusterRepair(
+            Source fromA, Optional<Source> fromB, int parallel, long nowNanos, BiConsumer<String, IOException> failed) {
         this.fromA = fromA;
         this.fromB = fromB;
         this.nowNanos = nowNanos;
@@ -74,8 +75,15 @@ public final class ClusterRepair implements AutoCloseable {
      * @param failed called, from any thread, with the path and cause of each item that could not be repaired
      */
     public static ClusterRepair open(
-            Side a, Side b, boolean isBidirectional, List<Item> items, Limits limits, InstantSource clock, Ticker ticker,
-            BiConsumer<String, IOException> failed) throws IOException, InterruptedException {
+            Side a,
+            Side b,
+            boolean isBidirectional,
+            List<Item> items,
+            Limits limits,
+            InstantSource clock,
+            Ticker ticker,
+            BiConsumer<String, IOException> failed)
+            throws IOException, InterruptedException {
         GetFilerConfigurationResponse configA = a.filer().configuration();
         GetFilerConfigurationResponse configB = b.filer().configuration();
         Scope scopeA = ClusterSync.scope(a, configA);
@@ -87,29 +95,54 @@ public final class ClusterRepair implements AutoCloseable {
             pathsOfB.add(scopeA.pathBelow(b.directory(), item.path));
         }
         // In one-way mode, B's own changes are irrelevant, so its log is not read.
-        LocalChanges changesOfA = new LocalChanges(a.filer(), scopeA.prefix(), configB.getSignature(), 0, pathsOfA::contains);
+        LocalChanges changesOfA =
+                new LocalChanges(a.filer(), scopeA.prefix(), configB.getSignature(), 0, pathsOfA::contains);
         LocalChanges changesOfB = new LocalChanges(
-                b.filer(), scopeB.prefix(), configA.getSignature(), isBidirectional ? 0 : b.filer().latestChangeNanos(), pathsOfB::contains);
+                b.filer(),
+                scopeB.prefix(),
+                configA.getSignature(),
+                isBidirectional ? 0 : b.filer().latestChangeNanos(),
+                pathsOfB::contains);
         changesOfA.refresh();
         changesOfB.refresh();
         long now = ClusterSync.nanos(clock.instant());
         Direction toB = new Direction(
-                a.name() + " -> " + b.name(), scopeA, scopeB, configA.getSignature(), configB.getSignature(), b.appliesDeletions());
+                a.name() + " -> " + b.name(),
+                scopeA,
+                scopeB,
+                configA.getSignature(),
+                configB.getSignature(),
+                b.appliesDeletions());
         Direction toA = new Direction(
-                b.name() + " -> " + a.name(), scopeB, scopeA, configB.getSignature(), configA.getSignature(), a.appliesDeletions());
+                b.name() + " -> " + a.name(),
+                scopeB,
+                scopeA,
+                configB.getSignature(),
+                configA.getSignature(),
+                a.appliesDeletions());
         Source fromA = source(toB, a, b, changesOfA, changesOfB, limits, now, ticker);
         Optional<Source> fromB = isBidirectional
-                ? Optional.of(source(toA, b, a, changesOfB, changesOfA, limits, now, ticker)) : Optional.empty();
+                ? Optional.of(source(toA, b, a, changesOfB, changesOfA, limits, now, ticker))
+                : Optional.empty();
         return new ClusterRepair(fromA, fromB, limits.changes(), now, failed);
     }
 
     private static Source source(
-            Direction direction, Side from, Side to, LocalChanges sourceChanges, LocalChanges targetChanges, Limits limits, long now, Ticker ticker) {
-        ChunkReplicator replicator =
-                new ChunkReplicator(from.filer(), to.filer(), limits.chunks(), new ByteRate(limits.bytesPerSecond(), ticker));
+            Direction direction,
+            Side from,
+            Side to,
+            LocalChanges sourceChanges,
+            LocalChanges targetChanges,
+            Limits limits,
+            long now,
+            Ticker ticker) {
+        ChunkReplicator replicator = new ChunkReplicator(
+                from.filer(), to.filer(), limits.chunks(), new ByteRate(limits.bytesPerSecond(), ticker));
         return new Source(
-                direction.scope(), sourceChanges, replicator, new ClusterTarget(
-                        direction, from.filer(), to.filer(), targetChanges, replicator, now, ticker));
+                direction.scope(),
+                sourceChanges,
+                replicator,
+                new ClusterTarget(direction, from.filer(), to.filer(), targetChanges, replicator, now, ticker));
     }
 
     /** Repairs the given paths, in which each directory must precede its contents. */
@@ -125,7 +158,8 @@ public final class ClusterRepair implements AutoCloseable {
             }
         }
         // A deleted directory can only be removed after its contents.
-        for (Item item : items.reversed()) if (item.isDirectory() && (item.a.isEmpty() || item.b.isEmpty())) attempt(item);
+        for (Item item : items.reversed())
+            if (item.isDirectory() && (item.a.isEmpty() || item.b.isEmpty())) attempt(item);
     }
 
     private void attempt(Item item) {
@@ -164,9 +198,11 @@ public final class ClusterRepair implements AutoCloseable {
         if (b >= a) fromB.target.apply(change(b, pathOfB, item.b, item.a));
     }
 
-    private static Change change(long timeNanos, String path, Optional<Entry> sourceEntry, Optional<Entry> targetEntry) {
+    private static Change change(
+            long timeNanos, String path, Optional<Entry> sourceEntry, Optional<Entry> targetEntry) {
         if (sourceEntry.isPresent()) return changed(timeNanos, path, sourceEntry.get());
-        return new Change(timeNanos, Optional.of(new Located(path, targetEntry.orElseThrow())), Optional.empty(), List.of());
+        return new Change(
+                timeNanos, Optional.of(new Located(path, targetEntry.orElseThrow())), Optional.empty(), List.of());
     }
 
     private static Change changed(long timeNanos, String path, Entry entry) {

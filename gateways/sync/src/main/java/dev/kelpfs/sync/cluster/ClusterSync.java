@@ -38,7 +38,12 @@ public final class ClusterSync implements AutoCloseable {
      * @param from the time from which to apply this side's changes, overriding the stored offset
      */
     public record Side(
-            String name, FilerClient filer, String directory, List<String> excluded, boolean appliesDeletions, Optional<Instant> from) {
+            String name,
+            FilerClient filer,
+            String directory,
+            List<String> excluded,
+            boolean appliesDeletions,
+            Optional<Instant> from) {
         public Side {
             excluded = List.copyOf(excluded);
         }
@@ -67,12 +72,19 @@ public final class ClusterSync implements AutoCloseable {
      * @throws IOException if a filer does not respond or both belong to the same cluster
      */
     public static ClusterSync start(
-            Side a, Side b, boolean isBidirectional, Limits limits, InstantSource clock, Ticker ticker, RandomGenerator random)
+            Side a,
+            Side b,
+            boolean isBidirectional,
+            Limits limits,
+            InstantSource clock,
+            Ticker ticker,
+            RandomGenerator random)
             throws IOException {
         GetFilerConfigurationResponse configA = a.filer.configuration();
         GetFilerConfigurationResponse configB = b.filer.configuration();
         if (configA.getSignature() == configB.getSignature()) {
-            throw new IOException(a.name + " and " + b.name + " share the same metadata store; there is nothing to replicate");
+            throw new IOException(
+                    a.name + " and " + b.name + " share the same metadata store; there is nothing to replicate");
         }
         ClusterSync sync = new ClusterSync();
         boolean isStarted = false;
@@ -87,25 +99,47 @@ public final class ClusterSync implements AutoCloseable {
     }
 
     private void follow(
-            Side from, GetFilerConfigurationResponse sourceConfig, Side to, GetFilerConfigurationResponse targetConfig, Limits limits,
-            InstantSource clock, Ticker ticker, RandomGenerator random) throws IOException {
+            Side from,
+            GetFilerConfigurationResponse sourceConfig,
+            Side to,
+            GetFilerConfigurationResponse targetConfig,
+            Limits limits,
+            InstantSource clock,
+            Ticker ticker,
+            RandomGenerator random)
+            throws IOException {
         Scope scope = scope(from, sourceConfig);
         String name = from.name + " -> " + to.name;
         Direction direction = new Direction(
-                name, scope, scope(to, targetConfig), sourceConfig.getSignature(), targetConfig.getSignature(), to.appliesDeletions);
+                name,
+                scope,
+                scope(to, targetConfig),
+                sourceConfig.getSignature(),
+                targetConfig.getSignature(),
+                to.appliesDeletions);
         OffsetStore offsets = new OffsetStore(to.filer, offsetKey(from.directory, sourceConfig.getSignature()));
         if (from.from.isPresent()) offsets.setOffset(nanos(from.from.get()));
         long earliest = offsets.earliestNanos();
         LocalChanges localChanges = new LocalChanges(
-                to.filer, new Scope(to.directory, List.of(), "/").prefix(), sourceConfig.getSignature(),
-                earliest == 0 ? offsets.firstCopyNanos("target", to.filer) : earliest, path -> true);
-        ChunkReplicator replicator = new ChunkReplicator(from.filer, to.filer, limits.chunks, new ByteRate(limits.bytesPerSecond, ticker));
+                to.filer,
+                new Scope(to.directory, List.of(), "/").prefix(),
+                sourceConfig.getSignature(),
+                earliest == 0 ? offsets.firstCopyNanos("target", to.filer) : earliest,
+                path -> true);
+        ChunkReplicator replicator =
+                new ChunkReplicator(from.filer, to.filer, limits.chunks, new ByteRate(limits.bytesPerSecond, ticker));
         ClusterTarget target = new ClusterTarget(
                 direction, from.filer, to.filer, localChanges, replicator, nanos(clock.instant()), ticker);
         ChangeFollower.Options options = new ChangeFollower.Options(
-                from.name, to.name, "syncFrom_" + from.name + "_To_" + to.name, random.nextInt(1, Integer.MAX_VALUE), scope,
-                targetConfig.getSignature(), limits.changes);
-        directions.add(new Running(ChangeFollower.start(options, from.filer, target, offsets, clock, ticker), replicator));
+                from.name,
+                to.name,
+                "syncFrom_" + from.name + "_To_" + to.name,
+                random.nextInt(1, Integer.MAX_VALUE),
+                scope,
+                targetConfig.getSignature(),
+                limits.changes);
+        directions.add(
+                new Running(ChangeFollower.start(options, from.filer, target, offsets, clock, ticker), replicator));
     }
 
     /** Returns the scope that is followed on one side. */
@@ -117,7 +151,8 @@ public final class ClusterSync implements AutoCloseable {
     /** Returns the offset key: the directory, omitted for the root, followed by the signature as 4 big-endian bytes. */
     static ByteString offsetKey(String directory, int signature) {
         ByteString prefix = ByteString.copyFromUtf8("sync." + (directory.equals("/") ? "" : directory));
-        return prefix.concat(ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, signature)));
+        return prefix.concat(
+                ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, signature)));
     }
 
     static long nanos(Instant time) {

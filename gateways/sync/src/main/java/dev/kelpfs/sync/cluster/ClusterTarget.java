@@ -57,8 +57,13 @@ final class ClusterTarget implements ChangeTarget {
      * @param startNanos the startup time; a change older than this may already have been applied, along with later ones
      */
     ClusterTarget(
-            Direction direction, FilerClient source, FilerClient target, LocalChanges localChanges, ChunkReplicator replicator,
-            long startNanos, Ticker ticker) {
+            Direction direction,
+            FilerClient source,
+            FilerClient target,
+            LocalChanges localChanges,
+            ChunkReplicator replicator,
+            long startNanos,
+            Ticker ticker) {
         this.direction = direction;
         this.source = source;
         this.target = target;
@@ -107,9 +112,10 @@ final class ClusterTarget implements ChangeTarget {
             put(change, incoming, existing -> {
                 localChanges.refresh();
                 if (localChanges.latest(direction.targetPath(incoming.path())).isPresent()) return false;
-                return existing.isEmpty() || ConflictRule.wins(
-                        modifiedNanos(incoming.entry()), direction.sourceSignature(),
-                        modifiedNanos(existing.get()), direction.targetSignature());
+                return existing.isEmpty()
+                        || ConflictRule.wins(
+                                modifiedNanos(incoming.entry()), direction.sourceSignature(),
+                                modifiedNanos(existing.get()), direction.targetSignature());
             });
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -118,7 +124,8 @@ final class ClusterTarget implements ChangeTarget {
     }
 
     private static long modifiedNanos(Entry entry) {
-        long own = EpochNanos.of(entry.getAttributes().getMtime(), entry.getAttributes().getMtimeNs());
+        long own = EpochNanos.of(
+                entry.getAttributes().getMtime(), entry.getAttributes().getMtimeNs());
         return Math.max(own, TargetBuckets.latestVersionSeconds(entry) * EpochNanos.PER_SECOND);
     }
 
@@ -135,7 +142,9 @@ final class ClusterTarget implements ChangeTarget {
             delete(change, before);
         }
         // A renamed directory's entries are moved one by one; the last one also removes the old directory.
-        for (String ancestor = parent(before.path()); isBelowRoot(ancestor) && source.find(ancestor).isEmpty(); ancestor = parent(ancestor)) {
+        for (String ancestor = parent(before.path());
+                isBelowRoot(ancestor) && source.find(ancestor).isEmpty();
+                ancestor = parent(ancestor)) {
             if (!deleteDirectory(change, ancestor)) return;
         }
     }
@@ -146,7 +155,8 @@ final class ClusterTarget implements ChangeTarget {
 
     /** Returns whether a source path is under the replicated directory. */
     private boolean isBelowRoot(String path) {
-        return path.startsWith(direction.scope().prefix()) && path.length() > direction.scope().prefix().length();
+        return path.startsWith(direction.scope().prefix())
+                && path.length() > direction.scope().prefix().length();
     }
 
     /**
@@ -158,16 +168,21 @@ final class ClusterTarget implements ChangeTarget {
         String oldPath = direction.targetPath(before.path());
         String newPath = direction.targetPath(after.path());
         Optional<Entry> existing = target.find(oldPath);
-        if (existing.isEmpty() || !EntryComparison.isCopy(before.entry(), existing.get()) || target.find(newPath).isPresent()) return false;
+        if (existing.isEmpty()
+                || !EntryComparison.isCopy(before.entry(), existing.get())
+                || target.find(newPath).isPresent()) return false;
         localChanges.refresh();
         if (isOverruled(change, after.path())) return false;
         EntryName from = EntryName.of(oldPath);
         EntryName to = EntryName.of(newPath);
         try {
             target.rename(AtomicRenameEntryRequest.newBuilder()
-                    .setOldDirectory(from.directory()).setOldName(from.name())
-                    .setNewDirectory(to.directory()).setNewName(to.name())
-                    .addAllSignatures(direction.signatures(change)).build());
+                    .setOldDirectory(from.directory())
+                    .setOldName(from.name())
+                    .setNewDirectory(to.directory())
+                    .setNewName(to.name())
+                    .addAllSignatures(direction.signatures(change))
+                    .build());
             return true;
         } catch (FilerException rejected) {
             if (isOutage(rejected)) throw rejected;
@@ -198,12 +213,16 @@ final class ClusterTarget implements ChangeTarget {
             serverKey.require(incoming);
             buckets.prepare(change, incoming);
             serverKey.beforeOverwrite(path, existing);
-            List<FileChunk> present = new ArrayList<>(existing.map(Entry::getChunksList).orElse(List.of()));
+            List<FileChunk> present =
+                    new ArrayList<>(existing.map(Entry::getChunksList).orElse(List.of()));
             present.addAll(unused);
             Copied copied = replicator.copy(path, incoming.entry().getChunksList(), present);
             unused.addAll(copied.newChunks());
             Entry entry = incoming.entry().toBuilder()
-                    .setName(EntryName.of(path).name()).clearChunks().addAllChunks(copied.chunks()).build();
+                    .setName(EntryName.of(path).name())
+                    .clearChunks()
+                    .addAllChunks(copied.chunks())
+                    .build();
             try {
                 target.create(request(change, path, entry, existing));
                 return;
@@ -222,30 +241,43 @@ final class ClusterTarget implements ChangeTarget {
         if (existing.isEmpty()) return false;
         // Do not recreate an existing directory, which would undo attribute changes. The exception is a versions
         // directory, which points to the latest version.
-        boolean isKnownDirectory = incoming.getIsDirectory() && existing.get().getIsDirectory() && change.before().isEmpty()
+        boolean isKnownDirectory = incoming.getIsDirectory()
+                && existing.get().getIsDirectory()
+                && change.before().isEmpty()
                 && !TargetBuckets.pointsToLatestVersion(incoming);
         return isKnownDirectory || EntryComparison.isCopy(incoming, existing.get());
     }
 
-    private boolean isApplicable(Change change, Located incoming, Optional<Entry> existing) throws IOException, InterruptedException {
-        boolean isBaseVersion = existing.isPresent() && change.before().isPresent()
+    private boolean isApplicable(Change change, Located incoming, Optional<Entry> existing)
+            throws IOException, InterruptedException {
+        boolean isBaseVersion = existing.isPresent()
+                && change.before().isPresent()
                 && EntryComparison.isCopy(change.before().get().entry(), existing.get());
         if (isBaseVersion) return true;
         localChanges.refresh();
         if (isOverruled(change, incoming.path())) return false;
         boolean mayBeStale = existing.isPresent() || change.timeNanos() < startNanos;
-        return !mayBeStale || source.find(incoming.path()).filter(now -> EntryComparison.isSame(now, incoming.entry())).isPresent();
+        return !mayBeStale
+                || source.find(incoming.path())
+                        .filter(now -> EntryComparison.isSame(now, incoming.entry()))
+                        .isPresent();
     }
 
     private CreateEntryRequest request(Change change, String path, Entry entry, Optional<Entry> existing) {
         CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder()
-                .setDirectory(EntryName.of(path).directory()).setEntry(entry)
-                .setIsFromOtherCluster(true).addAllSignatures(direction.signatures(change));
+                .setDirectory(EntryName.of(path).directory())
+                .setEntry(entry)
+                .setIsFromOtherCluster(true)
+                .addAllSignatures(direction.signatures(change));
         if (existing.isEmpty()) return request.setOExcl(true).build();
-        List<String> ids = existing.get().getChunksList().stream().map(EntryComparison::id).toList();
+        List<String> ids =
+                existing.get().getChunksList().stream().map(EntryComparison::id).toList();
         return request.setCondition(WriteCondition.newBuilder()
-                        .addClauses(Clause.newBuilder().setKind(Kind.IF_CHUNKS_EQUAL).addAllFids(ids))
-                        .addClauses(Clause.newBuilder().setKind(Kind.IF_UNMODIFIED_SINCE)
+                        .addClauses(Clause.newBuilder()
+                                .setKind(Kind.IF_CHUNKS_EQUAL)
+                                .addAllFids(ids))
+                        .addClauses(Clause.newBuilder()
+                                .setKind(Kind.IF_UNMODIFIED_SINCE)
                                 .setUnixTime(existing.get().getAttributes().getMtime())))
                 .build();
     }
@@ -271,7 +303,9 @@ final class ClusterTarget implements ChangeTarget {
         boolean mayBeStale = !isBaseVersion || change.timeNanos() < startNanos;
         if (mayBeStale && source.find(deleted.path()).isPresent()) return;
         serverKey.beforeOverwrite(path, existing);
-        target.delete(request(change, path).setIfNotModifiedAfter(existing.get().getAttributes().getMtime()).build());
+        target.delete(request(change, path)
+                .setIfNotModifiedAfter(existing.get().getAttributes().getMtime())
+                .build());
     }
 
     /**
@@ -293,8 +327,11 @@ final class ClusterTarget implements ChangeTarget {
 
     private DeleteEntryRequest.Builder request(Change change, String path) {
         return DeleteEntryRequest.newBuilder()
-                .setDirectory(EntryName.of(path).directory()).setName(EntryName.of(path).name()).setIsDeleteData(true)
-                .setIsFromOtherCluster(true).addAllSignatures(direction.signatures(change));
+                .setDirectory(EntryName.of(path).directory())
+                .setName(EntryName.of(path).name())
+                .setIsDeleteData(true)
+                .setIsFromOtherCluster(true)
+                .addAllSignatures(direction.signatures(change));
     }
 
     /** Returns whether a later concurrent change to the same path at the target wins. */
@@ -303,7 +340,8 @@ final class ClusterTarget implements ChangeTarget {
         if (local.isEmpty()) return false;
         boolean wins = ConflictRule.wins(
                 change.timeNanos(), direction.sourceSignature(), local.get(), direction.targetSignature());
-        if (!wins) LOG.info("{}: conflict on {}; keeping the target's change, which is later", direction.name(), sourcePath);
+        if (!wins)
+            LOG.info("{}: conflict on {}; keeping the target's change, which is later", direction.name(), sourcePath);
         return !wins;
     }
 }

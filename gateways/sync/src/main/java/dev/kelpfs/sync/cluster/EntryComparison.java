@@ -13,7 +13,8 @@ final class EntryComparison {
 
     /** Returns whether two entries in the same cluster are equal. */
     static boolean isSame(Entry entry, Entry other) {
-        return hasSameAttributes(entry, other) && chunkPositions(entry.getChunksList()).equals(chunkPositions(other.getChunksList()));
+        return hasSameAttributes(entry, other)
+                && chunkPositions(entry.getChunksList()).equals(chunkPositions(other.getChunksList()));
     }
 
     private static List<String> chunkPositions(List<FileChunk> chunks) {
@@ -36,7 +37,8 @@ final class EntryComparison {
 
     /** Returns whether either chunk records the other as its original. */
     static boolean isCopy(FileChunk chunk, FileChunk otherChunk) {
-        return chunk.getSize() == otherChunk.getSize() && (sourceId(otherChunk).equals(id(chunk)) || sourceId(chunk).equals(id(otherChunk)));
+        return chunk.getSize() == otherChunk.getSize()
+                && (sourceId(otherChunk).equals(id(chunk)) || sourceId(chunk).equals(id(otherChunk)));
     }
 
     private static boolean hasSameAttributes(Entry entry, Entry other) {
@@ -50,7 +52,14 @@ final class EntryComparison {
     /** Returns the attributes without those that each filer sets independently. */
     private static FuseAttributes replicatedAttributes(FuseAttributes attributes) {
         return attributes.toBuilder()
-                .clearInode().clearCrtime().clearCrtimeNs().clearCtime().clearCtimeNs().clearAtime().clearAtimeNs().build();
+                .clearInode()
+                .clearCrtime()
+                .clearCrtimeNs()
+                .clearCtime()
+                .clearCtimeNs()
+                .clearAtime()
+                .clearAtimeNs()
+                .build();
     }
 
     static String id(FileChunk chunk) {
@@ -63,6 +72,8 @@ final class EntryComparison {
      */
     static String sourceId(FileChunk chunk) {
         if (!chunk.getSourceFileId().isEmpty()) return chunk.getSourceFileId();
-        return chunk.hasSourceFid() ? id(FileChunk.newBuilder().setFid(chunk.getSourceFid()).build()) : "";
+        return chunk.hasSourceFid()
+                ? id(FileChunk.newBuilder().setFid(chunk.getSourceFid()).build())
+                : "";
     }
 }

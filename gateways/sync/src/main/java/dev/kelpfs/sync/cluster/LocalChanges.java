@@ -39,6 +39,7 @@ final class LocalChanges {
     private final Map<String, LastChange> lastByPath = new HashMap<>();
     /** The time up to which the change log has been read. Written only by the reading thread. */
     private volatile long readNanos;
+
     private long startedReads;
     private long finishedReads;
     private boolean isReading;
@@ -50,7 +51,8 @@ final class LocalChanges {
      * @param sinceNanos the time from which to read the change log; 0 for all of it
      * @param isWanted selects the paths to track
      */
-    LocalChanges(FilerClient filer, String pathPrefix, int otherSignature, long sinceNanos, Predicate<String> isWanted) {
+    LocalChanges(
+            FilerClient filer, String pathPrefix, int otherSignature, long sinceNanos, Predicate<String> isWanted) {
         this.filer = filer;
         this.pathPrefix = pathPrefix;
         this.otherSignature = otherSignature;
@@ -91,8 +93,13 @@ final class LocalChanges {
         long latest = filer.latestChangeNanos();
         if (latest <= readNanos) return;
         SubscribeMetadataRequest request = SubscribeMetadataRequest.newBuilder()
-                .setClientName("sync-conflicts").setPathPrefix(pathPrefix).setSignature(otherSignature)
-                .setSinceNs(readNanos).setUntilNs(latest).setClientSupportsBatching(true).build();
+                .setClientName("sync-conflicts")
+                .setPathPrefix(pathPrefix)
+                .setSignature(otherSignature)
+                .setSinceNs(readNanos)
+                .setUntilNs(latest)
+                .setClientSupportsBatching(true)
+                .build();
         try (ChangeStream stream = filer.follow(request)) {
             for (Optional<SubscribeMetadataResponse> next = stream.next(); next.isPresent(); next = stream.next()) {
                 add(next.get());
@@ -107,8 +114,11 @@ final class LocalChanges {
         Change.of(event).ifPresent(change -> {
             synchronized (lock) {
                 for (String path : change.paths()) {
-                    boolean isDeletion = change.after().filter(entry -> entry.path().equals(path)).isEmpty();
-                    if (isWanted.test(path)) lastByPath.merge(path, new LastChange(change.timeNanos(), isDeletion), LastChange::or);
+                    boolean isDeletion = change.after()
+                            .filter(entry -> entry.path().equals(path))
+                            .isEmpty();
+                    if (isWanted.test(path))
+                        lastByPath.merge(path, new LastChange(change.timeNanos(), isDeletion), LastChange::or);
                 }
             }
         });
@@ -124,7 +134,9 @@ final class LocalChanges {
     /** Returns whether the latest change to a path deleted it. */
     boolean isDeleted(String path) {
         synchronized (lock) {
-            return Optional.ofNullable(lastByPath.get(path)).filter(LastChange::isDeletion).isPresent();
+            return Optional.ofNullable(lastByPath.get(path))
+                    .filter(LastChange::isDeletion)
+                    .isPresent();
         }
     }
 

@@ -54,11 +54,20 @@ final class ServerKeyFile {
     }
 
     private void archive(byte[] text, Entry file) throws IOException {
-        FuseAttributes.Builder attributes = file.getAttributes().toBuilder().setFileMode(MODE).setFileSize(text.length).clearMd5();
+        FuseAttributes.Builder attributes = file.getAttributes().toBuilder()
+                .setFileMode(MODE)
+                .setFileSize(text.length)
+                .clearMd5();
         try {
             // Write this as a local change of the target, so that it replicates back to the source.
-            target.create(CreateEntryRequest.newBuilder().setDirectory(ARCHIVE_DIRECTORY).setOExcl(true).setEntry(Entry.newBuilder()
-                    .setName(name(text)).setContent(ByteString.copyFrom(text)).setAttributes(attributes)).build());
+            target.create(CreateEntryRequest.newBuilder()
+                    .setDirectory(ARCHIVE_DIRECTORY)
+                    .setOExcl(true)
+                    .setEntry(Entry.newBuilder()
+                            .setName(name(text))
+                            .setContent(ByteString.copyFrom(text))
+                            .setAttributes(attributes))
+                    .build());
         } catch (FilerException rejected) {
             if (rejected.reason() != Reason.ALREADY_EXISTS) throw rejected;
         }
@@ -70,13 +79,16 @@ final class ServerKeyFile {
      * @throws IOException if it is encrypted with a key that the target's gateways do not have
      */
     void require(Located incoming) throws IOException {
-        boolean isNeeded = incoming.entry().getChunksList().stream().anyMatch(chunk -> chunk.getSseType() == SSEType.SSE_S3);
+        boolean isNeeded =
+                incoming.entry().getChunksList().stream().anyMatch(chunk -> chunk.getSseType() == SSEType.SSE_S3);
         if (!isNeeded || isAtTarget) return;
         // No check is needed if the key is replicated with everything else, or both clusters have it in their
         // configuration.
         Optional<Entry> key = PATH.startsWith(direction.scope().prefix()) ? Optional.empty() : source.find(PATH);
         if (key.isPresent() && !has(text(source, key.get()))) {
-            throw new IOException(incoming.path() + " is encrypted with a server key that the target cluster does not have;" + " copy the key by running filer.sync with -a.path=/etc/s3 -b.path=/etc/s3");
+            throw new IOException(
+                    incoming.path() + " is encrypted with a server key that the target cluster does not have;"
+                            + " copy the key by running filer.sync with -a.path=/etc/s3 -b.path=/etc/s3");
         }
         isAtTarget = true;
     }

@@ -35,8 +35,10 @@ final class TargetBuckets {
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
     private static final String VERSIONING = "Seaweed-X-Amz-Versioning";
     private static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
-    private static final Entry DIRECTORY = Entry.newBuilder().setIsDirectory(true)
-            .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0770)).build();
+    private static final Entry DIRECTORY = Entry.newBuilder()
+            .setIsDirectory(true)
+            .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0770))
+            .build();
     private static final ByteString ENABLED = ByteString.copyFromUtf8("Enabled");
 
     private static final Duration CACHE_TTL = Duration.ofSeconds(10);
@@ -68,7 +70,8 @@ final class TargetBuckets {
         Optional<String> origin = direction.scope().bucketOf(incoming.path());
         Optional<Entry> sourceBucket = origin.isPresent() ? source.find(origin.get()) : Optional.empty();
         Optional<Entry> targetBucket = target.find(bucket.get());
-        Entry.Builder desired = targetBucket.or(() -> sourceBucket).orElse(DIRECTORY).toBuilder().setName(EntryName.of(bucket.get()).name());
+        Entry.Builder desired = targetBucket.or(() -> sourceBucket).orElse(DIRECTORY).toBuilder()
+                .setName(EntryName.of(bucket.get()).name());
         boolean lacksVersions = hasVersions && !isVersioned(desired);
         if (lacksVersions) settings(sourceBucket).forEach(desired::putExtended);
         if (targetBucket.isEmpty()) create(change, bucket.get(), desired);
@@ -84,8 +87,13 @@ final class TargetBuckets {
 
     private void create(Change change, String bucket, Entry.Builder settings) throws IOException {
         try {
-            target.create(CreateEntryRequest.newBuilder().setDirectory(EntryName.of(bucket).directory()).setEntry(settings).setOExcl(true)
-                    .setIsFromOtherCluster(true).addAllSignatures(direction.signatures(change)).build());
+            target.create(CreateEntryRequest.newBuilder()
+                    .setDirectory(EntryName.of(bucket).directory())
+                    .setEntry(settings)
+                    .setOExcl(true)
+                    .setIsFromOtherCluster(true)
+                    .addAllSignatures(direction.signatures(change))
+                    .build());
         } catch (FilerException rejected) {
             // Another change may have created it concurrently.
             if (rejected.reason() != Reason.ALREADY_EXISTS) throw rejected;
@@ -93,8 +101,12 @@ final class TargetBuckets {
     }
 
     private void update(Change change, String bucket, Entry.Builder settings) throws IOException {
-        target.update(UpdateEntryRequest.newBuilder().setDirectory(EntryName.of(bucket).directory()).setEntry(settings)
-                .setIsFromOtherCluster(true).addAllSignatures(direction.signatures(change)).build());
+        target.update(UpdateEntryRequest.newBuilder()
+                .setDirectory(EntryName.of(bucket).directory())
+                .setEntry(settings)
+                .setIsFromOtherCluster(true)
+                .addAllSignatures(direction.signatures(change))
+                .build());
     }
 
     /**
@@ -102,7 +114,8 @@ final class TargetBuckets {
      * otherwise 0.
      */
     static long latestVersionSeconds(Entry directory) {
-        String text = directory.getExtendedOrDefault(LATEST_TIME, ByteString.EMPTY).toStringUtf8();
+        String text =
+                directory.getExtendedOrDefault(LATEST_TIME, ByteString.EMPTY).toStringUtf8();
         return text.matches("[0-9]{1,10}") ? Long.parseLong(text) : 0;
     }
 
@@ -119,7 +132,8 @@ final class TargetBuckets {
     private static Map<String, ByteString> settings(Optional<Entry> other) {
         if (other.filter(TargetBuckets::isVersioned).isEmpty()) return Map.of(VERSIONING, ENABLED);
         Entry bucket = other.get();
-        return List.of(VERSIONING, LOCK).stream().filter(bucket::containsExtended)
+        return List.of(VERSIONING, LOCK).stream()
+                .filter(bucket::containsExtended)
                 .collect(Collectors.toMap(name -> name, bucket::getExtendedOrThrow));
     }
 }

@@ -19,14 +19,20 @@ import java.util.stream.Stream;
  * @param movedTo the entry's new path if it was moved out of the followed directory, which followers see as a delete
  */
 public record Change(
-        long timeNanos, Optional<Located> before, Optional<Located> after, List<Integer> signatures, boolean isFromOtherCluster,
-        boolean deletesData, Optional<String> movedTo) {
+        long timeNanos,
+        Optional<Located> before,
+        Optional<Located> after,
+        List<Integer> signatures,
+        boolean isFromOtherCluster,
+        boolean deletesData,
+        Optional<String> movedTo) {
     /** An entry and its absolute path. */
     public record Located(String path, Entry entry) {}
 
     public Change {
         signatures = List.copyOf(signatures);
-        if (before.isEmpty() && after.isEmpty()) throw new IllegalArgumentException("a change must have an old or a new entry");
+        if (before.isEmpty() && after.isEmpty())
+            throw new IllegalArgumentException("a change must have an old or a new entry");
     }
 
     /** Creates a change that originated in this cluster. */
@@ -41,9 +47,14 @@ public record Change(
         String newDirectory = change.getNewParentPath().isEmpty() ? event.getDirectory() : change.getNewParentPath();
         return Optional.of(new Change(
                 event.getTsNs(),
-                change.hasOldEntry() ? Optional.of(located(event.getDirectory(), change.getOldEntry())) : Optional.empty(),
+                change.hasOldEntry()
+                        ? Optional.of(located(event.getDirectory(), change.getOldEntry()))
+                        : Optional.empty(),
                 change.hasNewEntry() ? Optional.of(located(newDirectory, change.getNewEntry())) : Optional.empty(),
-                change.getSignaturesList(), change.getIsFromOtherCluster(), change.getDeleteChunks(), Optional.empty()));
+                change.getSignaturesList(),
+                change.getIsFromOtherCluster(),
+                change.getDeleteChunks(),
+                Optional.empty()));
     }
 
     /** Returns a change to a path's current state, independent of its previous state. */
@@ -55,12 +66,17 @@ public record Change(
     }
 
     private static Located located(String directory, Entry entry) {
-        return new Located(directory.endsWith("/") ? directory + entry.getName() : directory + "/" + entry.getName(), entry);
+        return new Located(
+                directory.endsWith("/") ? directory + entry.getName() : directory + "/" + entry.getName(), entry);
     }
 
     /** Returns the old and the new path, or a single path if they are the same. */
     public List<String> paths() {
-        return Stream.of(before, after).flatMap(Optional::stream).map(Located::path).distinct().toList();
+        return Stream.of(before, after)
+                .flatMap(Optional::stream)
+                .map(Located::path)
+                .distinct()
+                .toList();
     }
 
     /** Returns whether the changed entry is a directory. */

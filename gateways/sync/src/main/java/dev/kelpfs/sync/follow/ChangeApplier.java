@@ -29,6 +29,7 @@ final class ChangeApplier {
     private static final long MAX_RETRY_MILLIS = 6_000;
     /** Memory budget for pending changes, in KiB. Each counts as at least 16, which caps them at 4096. */
     private static final int WINDOW_KIB = 64 << 10;
+
     private static final int MIN_KIB = 16;
 
     /**
@@ -54,6 +55,7 @@ final class ChangeApplier {
 
     /** Guards the fields below. */
     private final Object state = new Object();
+
     private final ChangeOrder order = new ChangeOrder();
     private final FailedPaths failures = new FailedPaths();
     private final OffsetTracker tracker;
@@ -70,8 +72,16 @@ final class ChangeApplier {
      * @param threads runs each task on its own thread, which is interrupted on shutdown
      */
     ChangeApplier(
-            String name, FilerClient source, ChangeTarget target, int parallel, long offsetNanos, ByteString failed, Ticker ticker,
-            Executor threads, WaitReason waitReason) throws InvalidProtocolBufferException {
+            String name,
+            FilerClient source,
+            ChangeTarget target,
+            int parallel,
+            long offsetNanos,
+            ByteString failed,
+            Ticker ticker,
+            Executor threads,
+            WaitReason waitReason)
+            throws InvalidProtocolBufferException {
         this.name = name;
         this.source = source;
         this.target = target;
@@ -193,7 +203,8 @@ final class ChangeApplier {
     /** Stops retrying a failed path until it changes again. */
     void skip(String path) {
         synchronized (state) {
-            if (failures.resolve(path)) LOG.info("{}: skipping {} on request; it will not be retried until it changes", name, path);
+            if (failures.resolve(path))
+                LOG.info("{}: skipping {} on request; it will not be retried until it changes", name, path);
         }
     }
 
@@ -223,7 +234,8 @@ final class ChangeApplier {
     }
 
     private void backOff(Attempts attempts) throws InterruptedException {
-        ticker.sleep(Duration.ofMillis(Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempts.count() - 1, 5))));
+        ticker.sleep(Duration.ofMillis(
+                Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempts.count() - 1, 5))));
     }
 
     private void finish(Step step) {
@@ -250,7 +262,8 @@ final class ChangeApplier {
         }
         if (Thread.interrupted()) throw new InterruptedException();
         boolean isOutage = failure instanceof IOException io && target.isOutage(io);
-        boolean isSetAside = attempts.failed(isOutage, applied()) || step.kind == Kind.RETRY || failure instanceof NotYetException;
+        boolean isSetAside =
+                attempts.failed(isOutage, applied()) || step.kind == Kind.RETRY || failure instanceof NotYetException;
         if (isSetAside && recordFailure(step, failure)) return Outcome.DONE;
         if (isOutage) waitReason.waitsFor("target", failure);
         return isSetAside || attempts.isTargetDown() ? Outcome.UNAVAILABLE : Outcome.REJECTED;
@@ -296,21 +309,27 @@ final class ChangeApplier {
         Change change = step.change;
         boolean isWaiting = failure instanceof NotYetException;
         String message = failure.getMessage();
-        String reason = isWaiting ? FailedPaths.WAITING : message == null || message.isEmpty() ? failure.toString() : message;
+        String reason =
+                isWaiting ? FailedPaths.WAITING : message == null || message.isEmpty() ? failure.toString() : message;
         synchronized (state) {
             for (String path : change.paths()) {
                 // An operator skipped it during this attempt.
                 if (step.kind == Kind.RETRY && !failures.has(path)) continue;
                 if (failures.add(path, change.timeNanos(), reason, ticker.nanos())) continue;
                 if (isWaiting) {
-                    LOG.warn("{}: too many deferred paths; {} may remain until filer.sync.verify -repair deletes it", name, path);
+                    LOG.warn(
+                            "{}: too many deferred paths; {} may remain until filer.sync.verify -repair deletes it",
+                            name,
+                            path);
                     return true;
                 }
-                waitReason.waitsFor("target", new IOException(FailedPaths.MAX_PATHS + " paths have failed; last error: " + reason));
+                waitReason.waitsFor(
+                        "target", new IOException(FailedPaths.MAX_PATHS + " paths have failed; last error: " + reason));
                 return false;
             }
         }
-        if (!isWaiting) LOG.warn("{}: {} failed and will be retried: {}", name, String.join(", ", change.paths()), reason);
+        if (!isWaiting)
+            LOG.warn("{}: {} failed and will be retried: {}", name, String.join(", ", change.paths()), reason);
         return true;
     }
 
@@ -324,7 +343,12 @@ final class ChangeApplier {
 
     Counts counts() {
         synchronized (state) {
-            return new Counts(applied, tracker.pending() + copying, failures.failed(), failures.examples(), tracker.offsetNanos());
+            return new Counts(
+                    applied,
+                    tracker.pending() + copying,
+                    failures.failed(),
+                    failures.examples(),
+                    tracker.offsetNanos());
         }
     }
 }

@@ -45,7 +45,13 @@ public final class ChangeFollower implements Follower, AutoCloseable {
      * @param parallel number of changes applied concurrently
      */
     public record Options(
-            String source, String target, String clientName, int clientId, Scope scope, int withheldSignature, int parallel) {
+            String source,
+            String target,
+            String clientName,
+            int clientId,
+            Scope scope,
+            int withheldSignature,
+            int parallel) {
         String name() {
             return source + " -> " + target;
         }
@@ -62,15 +68,22 @@ public final class ChangeFollower implements Follower, AutoCloseable {
     private final ChangeApplier applier;
     /** Released once the desired state (paused or running) has been loaded. */
     private final CountDownLatch desiredStateLoaded = new CountDownLatch(1);
+
     private volatile boolean isClosed;
     private volatile boolean isFirstCopy;
     private volatile @Nullable ChangeStream stream;
     /** Last stored offset. Accessed by one thread at a time. */
     private long savedOffset;
+
     private long savedFailures;
 
     private ChangeFollower(
-            Options options, FilerClient source, ChangeTarget target, OffsetStore offsets, InstantSource clock, Ticker ticker)
+            Options options,
+            FilerClient source,
+            ChangeTarget target,
+            OffsetStore offsets,
+            InstantSource clock,
+            Ticker ticker)
             throws IOException {
         this.options = options;
         this.source = source;
@@ -82,7 +95,15 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         this.savedOffset = offsets.offsetNanos();
         this.isFirstCopy = savedOffset == 0;
         this.applier = new ChangeApplier(
-                options.name(), source, target, options.parallel(), savedOffset, offsets.failed(), ticker, threads, waitReason);
+                options.name(),
+                source,
+                target,
+                options.parallel(),
+                savedOffset,
+                offsets.failed(),
+                ticker,
+                threads,
+                waitReason);
     }
 
     /**
@@ -92,7 +113,12 @@ public final class ChangeFollower implements Follower, AutoCloseable {
      * @throws IOException if the offset cannot be read
      */
     public static ChangeFollower start(
-            Options options, FilerClient source, ChangeTarget target, OffsetStore offsets, InstantSource clock, Ticker ticker)
+            Options options,
+            FilerClient source,
+            ChangeTarget target,
+            OffsetStore offsets,
+            InstantSource clock,
+            Ticker ticker)
             throws IOException {
         ChangeFollower follower = new ChangeFollower(options, source, target, offsets, clock, ticker);
         long offset = follower.savedOffset;
@@ -122,9 +148,19 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         boolean isBehind = counts.pending() > 0 || !waitReason.current().isEmpty();
         long lag = isBehind && counts.offsetNanos() > 0 ? Math.max(0, EpochNanos.now(clock) - counts.offsetNanos()) : 0;
         return new FollowerStatus(
-                options.source(), options.target(), options.clientName(), options.scope().directory(), waitReason.current(),
-                applier.isPaused(), counts.applied(), counts.pending(), counts.failed(), counts.examples(), counts.offsetNanos(),
-                Duration.ofNanos(lag), isFirstCopy);
+                options.source(),
+                options.target(),
+                options.clientName(),
+                options.scope().directory(),
+                waitReason.current(),
+                applier.isPaused(),
+                counts.applied(),
+                counts.pending(),
+                counts.failed(),
+                counts.examples(),
+                counts.offsetNanos(),
+                Duration.ofNanos(lag),
+                isFirstCopy);
     }
 
     private void run(long offsetNanos) {
@@ -165,8 +201,15 @@ public final class ChangeFollower implements Follower, AutoCloseable {
                 applier.passed(start);
                 if (save()) offsets.endFirstCopy();
                 Counts done = applier.counts();
-                if (done.failed() == 0) LOG.info("{}: initial copy complete, {} entries copied", options.name(), done.applied());
-                else LOG.warn("{}: initial copy finished with {} entries copied and {} failed: {}", options.name(), done.applied(), done.failed(), status());
+                if (done.failed() == 0)
+                    LOG.info("{}: initial copy complete, {} entries copied", options.name(), done.applied());
+                else
+                    LOG.warn(
+                            "{}: initial copy finished with {} entries copied and {} failed: {}",
+                            options.name(),
+                            done.applied(),
+                            done.failed(),
+                            status());
                 return start;
             } catch (IOException failure) {
                 waitReason.waitsFor("source", failure);
@@ -180,10 +223,13 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         for (int epoch = 1; !isClosed; epoch++) {
             try (ChangeStream changes = source.follow(request(readNanos, epoch))) {
                 stream = changes;
-                for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
+                for (Optional<SubscribeMetadataResponse> next = changes.next();
+                        next.isPresent();
+                        next = changes.next()) {
                     waitReason.recovered("source");
                     readNanos = Math.max(readNanos, process(next.get()));
-                    for (SubscribeMetadataResponse event : next.get().getEventsList()) readNanos = Math.max(readNanos, process(event));
+                    for (SubscribeMetadataResponse event : next.get().getEventsList())
+                        readNanos = Math.max(readNanos, process(event));
                 }
             } catch (IOException failure) {
                 if (!isClosed) waitReason.waitsFor("source", failure);
@@ -194,9 +240,14 @@ public final class ChangeFollower implements Follower, AutoCloseable {
 
     private SubscribeMetadataRequest request(long sinceNanos, int epoch) {
         return SubscribeMetadataRequest.newBuilder()
-                .setClientName(options.clientName()).setClientId(options.clientId()).setClientEpoch(epoch)
-                .setPathPrefix(options.scope().prefix()).setSinceNs(sinceNanos).setSignature(options.withheldSignature())
-                .setClientSupportsBatching(true).setClientSupportsIdleHeartbeat(true)
+                .setClientName(options.clientName())
+                .setClientId(options.clientId())
+                .setClientEpoch(epoch)
+                .setPathPrefix(options.scope().prefix())
+                .setSinceNs(sinceNanos)
+                .setSignature(options.withheldSignature())
+                .setClientSupportsBatching(true)
+                .setClientSupportsIdleHeartbeat(true)
                 .build();
     }
 
@@ -206,7 +257,9 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         if (!event.hasEventNotification()) return 0;
         boolean isKnown = options.withheldSignature() != 0
                 && event.getEventNotification().getSignaturesList().contains(options.withheldSignature());
-        Optional<Change> change = isKnown ? Optional.empty() : Change.of(event).flatMap(options.scope()::restrict).filter(target::wants);
+        Optional<Change> change = isKnown
+                ? Optional.empty()
+                : Change.of(event).flatMap(options.scope()::restrict).filter(target::wants);
         if (change.isPresent()) applier.take(change.get(), event.getSerializedSize());
         else applier.passed(event.getTsNs());
         return event.getTsNs();
@@ -254,7 +307,8 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         if (open != null) open.close();
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(10, TimeUnit.SECONDS)) LOG.warn("{}: some changes are still being applied", options.name());
+            if (!threads.awaitTermination(10, TimeUnit.SECONDS))
+                LOG.warn("{}: some changes are still being applied", options.name());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

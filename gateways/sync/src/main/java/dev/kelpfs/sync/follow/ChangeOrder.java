@@ -33,6 +33,7 @@ final class ChangeOrder {
         final int kib;
         /** True if this step blocks changes below its path. */
         private boolean blocksDescendants;
+
         private int blockers;
         private final List<Step> dependents = new ArrayList<>();
 
@@ -67,7 +68,8 @@ final class ChangeOrder {
                 if (above != null && above.blocksDescendants) before.add(above);
             }
             // '0' is the character after '/'.
-            if (change.isDirectory()) before.addAll(latest.subMap(path + "/", path + "0").values());
+            if (change.isDirectory())
+                before.addAll(latest.subMap(path + "/", path + "0").values());
         }
         for (Step each : before) each.dependents.add(step);
         step.blockers = before.size();

@@ -49,7 +49,8 @@ public record DesiredState(boolean isPaused, Instant retried, Map<String, Instan
      * @param report report name, as returned by {@link ReportFiles#name}
      */
     public static EntryPath path(String report) {
-        return ReportFiles.DIRECTORY.child(report.substring(0, report.length() - ReportFiles.SUFFIX.length()) + ".wanted");
+        return ReportFiles.DIRECTORY.child(
+                report.substring(0, report.length() - ReportFiles.SUFFIX.length()) + ".wanted");
     }
 
     /** Reads the state file from the source filer. */
@@ -71,7 +72,9 @@ public record DesiredState(boolean isPaused, Instant retried, Map<String, Instan
 
     /** Returns the paths that were marked as skipped since an earlier state. */
     public List<String> skippedSince(DesiredState before) {
-        return skipped.keySet().stream().filter(path -> !Objects.equals(skipped.get(path), before.skipped.get(path))).toList();
+        return skipped.keySet().stream()
+                .filter(path -> !Objects.equals(skipped.get(path), before.skipped.get(path)))
+                .toList();
     }
 
     /** Parses the file content. Invalid JSON yields the default state. */
@@ -80,10 +83,14 @@ public record DesiredState(boolean isPaused, Instant retried, Map<String, Instan
             JsonNode root = JSON.readTree(content.toStringUtf8());
             Map<String, Instant> skipped = new HashMap<>();
             for (JsonNode each : root.path("skipped")) {
-                skipped.put(each.path("path").asString(""), Instant.ofEpochSecond(each.path("time").asLong(0)));
+                skipped.put(
+                        each.path("path").asString(""),
+                        Instant.ofEpochSecond(each.path("time").asLong(0)));
             }
             return new DesiredState(
-                    root.path("paused").asBoolean(false), Instant.ofEpochSecond(root.path("retried").asLong(0)), skipped);
+                    root.path("paused").asBoolean(false),
+                    Instant.ofEpochSecond(root.path("retried").asLong(0)),
+                    skipped);
         } catch (JacksonException malformed) {
             return DEFAULT;
         }
@@ -91,8 +98,13 @@ public record DesiredState(boolean isPaused, Instant retried, Map<String, Instan
 
     /** Returns the file content. */
     public ByteString content() {
-        return ByteString.copyFromUtf8(JsonObject.of(json -> json.put("paused", isPaused).put("retried", retried.getEpochSecond())
-                .raw("skipped", JsonText.array(skipped.entrySet().stream().map(each -> JsonObject.of(one -> one
-                        .put("path", each.getKey()).put("time", each.getValue().getEpochSecond()))).toList()))));
+        return ByteString.copyFromUtf8(JsonObject.of(json -> json.put("paused", isPaused)
+                .put("retried", retried.getEpochSecond())
+                .raw(
+                        "skipped",
+                        JsonText.array(skipped.entrySet().stream()
+                                .map(each -> JsonObject.of(one -> one.put("path", each.getKey())
+                                        .put("time", each.getValue().getEpochSecond())))
+                                .toList()))));
     }
 }

@@ -60,9 +60,14 @@ final class FailedPaths {
             resolve(path);
             return true;
         }
-        String shortReason = reason.length() > MAX_REASON_CHARACTERS ? reason.substring(0, MAX_REASON_CHARACTERS) : reason;
-        Item item = Item.newBuilder().setPath(path).setReason(shortReason).setAttempts(attempts)
-                .setTsNs(known == null ? timeNanos : Math.max(timeNanos, known.item.getTsNs())).build();
+        String shortReason =
+                reason.length() > MAX_REASON_CHARACTERS ? reason.substring(0, MAX_REASON_CHARACTERS) : reason;
+        Item item = Item.newBuilder()
+                .setPath(path)
+                .setReason(shortReason)
+                .setAttempts(attempts)
+                .setTsNs(known == null ? timeNanos : Math.max(timeNanos, known.item.getTsNs()))
+                .build();
         byPath.put(path, new Failure(item, nowNanos + backoffNanos(attempts)));
         version++;
         return true;
@@ -112,8 +117,12 @@ final class FailedPaths {
 
     /** Returns the oldest failed paths, for display. */
     List<FailedPath> examples() {
-        return byPath.values().stream().filter(each -> !each.isWaiting()).limit(MAX_EXAMPLES).map(Failure::item)
-                .map(item -> new FailedPath(item.getPath(), item.getReason(), item.getAttempts())).toList();
+        return byPath.values().stream()
+                .filter(each -> !each.isWaiting())
+                .limit(MAX_EXAMPLES)
+                .map(Failure::item)
+                .map(item -> new FailedPath(item.getPath(), item.getReason(), item.getAttempts()))
+                .toList();
     }
 
     /** Returns the number of failed paths, excluding those that are only waiting. */

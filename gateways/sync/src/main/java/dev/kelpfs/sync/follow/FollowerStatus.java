@@ -22,8 +22,19 @@ import java.util.List;
  * @param isFirstCopy whether the initial copy of existing entries is in progress; changes are followed afterwards
  */
 public record FollowerStatus(
-        String source, String target, String clientName, String directory, String problem, boolean isPaused, long applied, int pending,
-        int failed, List<FailedPath> examples, long offsetNanos, Duration lag, boolean isFirstCopy) {
+        String source,
+        String target,
+        String clientName,
+        String directory,
+        String problem,
+        boolean isPaused,
+        long applied,
+        int pending,
+        int failed,
+        List<FailedPath> examples,
+        long offsetNanos,
+        Duration lag,
+        boolean isFirstCopy) {
     public FollowerStatus {
         examples = List.copyOf(examples);
     }
@@ -35,9 +46,15 @@ public record FollowerStatus(
 
     @Override
     public String toString() {
-        String work = pending == 0 && problem.isEmpty() ? "up to date" : lag.toSeconds() + " s behind, " + pending + " changes pending";
+        String work = pending == 0 && problem.isEmpty()
+                ? "up to date"
+                : lag.toSeconds() + " s behind, " + pending + " changes pending";
         return name() + ": " + work + ", " + applied + " applied"
-                + (examples.isEmpty() ? "" : ", " + failed + " paths failed and will be retried, such as " + examples.getFirst().path() + " (" + examples.getFirst().reason() + ")")
+                + (examples.isEmpty()
+                        ? ""
+                        : ", " + failed + " paths failed and will be retried, such as "
+                                + examples.getFirst().path() + " ("
+                                + examples.getFirst().reason() + ")")
                 + (isPaused ? "; paused" : "")
                 + (problem.isEmpty() ? "" : "; waiting: " + problem);
     }

@@ -35,7 +35,8 @@ public final class OffsetStore {
     /** Returns the time of the oldest change that may still be applied: the offset, or an older failed change. */
     public long earliestNanos() throws IOException {
         long earliest = offsetNanos();
-        for (FailedChanges.Item item : FailedChanges.parseFrom(failed()).getItemsList()) earliest = Math.min(earliest, item.getTsNs());
+        for (FailedChanges.Item item : FailedChanges.parseFrom(failed()).getItemsList())
+            earliest = Math.min(earliest, item.getTsNs());
         return earliest;
     }
 
@@ -66,7 +67,8 @@ public final class OffsetStore {
         ByteString known = filer.value(sideKey);
         if (known.size() == Long.BYTES) return known.asReadOnlyByteBuffer().getLong();
         long now = of.latestChangeNanos();
-        filer.putValue(sideKey, ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(0, now)));
+        filer.putValue(
+                sideKey, ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(0, now)));
         return now;
     }
 

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 final class OffsetTracker {
     /** Number of in-flight changes by timestamp. */
     private final TreeMap<Long, Integer> unfinished = new TreeMap<>();
+
     private int pending;
     private long seenNanos;
 

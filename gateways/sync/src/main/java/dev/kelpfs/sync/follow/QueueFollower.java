@@ -36,8 +36,15 @@ public final class QueueFollower implements Follower, AutoCloseable {
     private long savedFailures;
 
     private QueueFollower(
-            ChangeQueue queue, FilerClient source, ChangeTarget target, String targetName, Scope scope, OffsetStore failures, int parallel,
-            Ticker ticker) throws IOException {
+            ChangeQueue queue,
+            FilerClient source,
+            ChangeTarget target,
+            String targetName,
+            Scope scope,
+            OffsetStore failures,
+            int parallel,
+            Ticker ticker)
+            throws IOException {
         this.queue = queue;
         this.target = target;
         this.targetName = targetName;
@@ -46,7 +53,8 @@ public final class QueueFollower implements Follower, AutoCloseable {
         this.ticker = ticker;
         String name = queue.name() + " -> " + targetName;
         this.waitReason = new WaitReason(name);
-        this.applier = new ChangeApplier(name, source, target, parallel, 0, failures.failed(), ticker, threads, waitReason);
+        this.applier =
+                new ChangeApplier(name, source, target, parallel, 0, failures.failed(), ticker, threads, waitReason);
     }
 
     /**
@@ -59,9 +67,17 @@ public final class QueueFollower implements Follower, AutoCloseable {
      * @param parallel number of changes applied concurrently
      */
     public static QueueFollower start(
-            ChangeQueue queue, FilerClient source, ChangeTarget target, String targetName, Scope scope, OffsetStore failures, int parallel,
-            Ticker ticker) throws IOException {
-        QueueFollower follower = new QueueFollower(queue, source, target, targetName, scope, failures, parallel, ticker);
+            ChangeQueue queue,
+            FilerClient source,
+            ChangeTarget target,
+            String targetName,
+            Scope scope,
+            OffsetStore failures,
+            int parallel,
+            Ticker ticker)
+            throws IOException {
+        QueueFollower follower =
+                new QueueFollower(queue, source, target, targetName, scope, failures, parallel, ticker);
         follower.threads.execute(follower::follow);
         follower.threads.execute(follower::retry);
         return follower;
@@ -129,16 +145,28 @@ public final class QueueFollower implements Follower, AutoCloseable {
     @Override
     public FollowerStatus status() {
         Counts counts = applier.counts();
-        return new FollowerStatus(queue.name(), targetName, "filer.replicate", scope.directory(), waitReason.current(),
-                applier.isPaused(), counts.applied(), counts.pending(), counts.failed(), counts.examples(), counts.offsetNanos(),
-                Duration.ZERO, false);
+        return new FollowerStatus(
+                queue.name(),
+                targetName,
+                "filer.replicate",
+                scope.directory(),
+                waitReason.current(),
+                applier.isPaused(),
+                counts.applied(),
+                counts.pending(),
+                counts.failed(),
+                counts.examples(),
+                counts.offsetNanos(),
+                Duration.ZERO,
+                false);
     }
 
     @Override
     public void close() {
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(10, TimeUnit.SECONDS)) LOG.warn("some changes from {} are still being applied", queue.name());
+            if (!threads.awaitTermination(10, TimeUnit.SECONDS))
+                LOG.warn("some changes from {} are still being applied", queue.name());
             save();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

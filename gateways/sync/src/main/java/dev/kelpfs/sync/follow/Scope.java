@@ -16,7 +16,9 @@ import java.util.Optional;
  */
 public record Scope(String directory, List<String> excluded, String buckets) {
     /** Filer directories that hold credentials. Their contents must not leave the cluster as files or messages. */
-    public static final List<String> SECRETS = SecretDirectories.ALL.stream().map(EntryPath::toString).toList();
+    public static final List<String> SECRETS =
+            SecretDirectories.ALL.stream().map(EntryPath::toString).toList();
+
     private static final String UPLOADS = ".uploads";
     /** Directory of the filers' internal logs. */
     private static final String SYSTEM = "/topics/.system";
@@ -28,7 +30,8 @@ public record Scope(String directory, List<String> excluded, String buckets) {
     }
 
     private static String withoutSlash(String path) {
-        if (!path.startsWith("/")) throw new IllegalArgumentException("filer path must start with /, got \"" + path + "\"");
+        if (!path.startsWith("/"))
+            throw new IllegalArgumentException("filer path must start with /, got \"" + path + "\"");
         return path.length() > 1 && path.endsWith("/") ? withoutSlash(path.substring(0, path.length() - 1)) : path;
     }
 
@@ -39,9 +42,16 @@ public record Scope(String directory, List<String> excluded, String buckets) {
         Optional<Located> before = change.before().filter(entry -> contains(entry.path()));
         Optional<Located> after = change.after().filter(entry -> contains(entry.path()));
         if (before.isEmpty() && after.isEmpty()) return Optional.empty();
-        Optional<String> leftTo = after.isPresent() ? Optional.empty() : change.after().map(Located::path);
+        Optional<String> leftTo =
+                after.isPresent() ? Optional.empty() : change.after().map(Located::path);
         return Optional.of(new Change(
-                change.timeNanos(), before, after, change.signatures(), change.isFromOtherCluster(), change.deletesData(), leftTo));
+                change.timeNanos(),
+                before,
+                after,
+                change.signatures(),
+                change.isFromOtherCluster(),
+                change.deletesData(),
+                leftTo));
     }
 
     boolean contains(String path) {

@@ -30,7 +30,8 @@ public final class ScopeWalk {
         visit(filer, scope, scope.directory(), visitor);
     }
 
-    private static void visit(FilerClient filer, Scope scope, String directory, Visitor visitor) throws IOException, InterruptedException {
+    private static void visit(FilerClient filer, Scope scope, String directory, Visitor visitor)
+            throws IOException, InterruptedException {
         String last = "";
         while (true) {
             List<Entry> page = filer.list(directory, last, "", PAGE);

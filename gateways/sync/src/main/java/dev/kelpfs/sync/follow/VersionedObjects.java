@@ -35,10 +35,12 @@ public record VersionedObjects(FilerClient filer, String buckets) {
         for (int next; slash < path.length(); slash = next) {
             next = path.indexOf('/', slash + 1);
             if (next < 0) next = path.length();
-            if (path.startsWith(SUFFIX, next - SUFFIX.length())) return Optional.of(path.substring(0, next - SUFFIX.length()));
+            if (path.startsWith(SUFFIX, next - SUFFIX.length()))
+                return Optional.of(path.substring(0, next - SUFFIX.length()));
         }
         // An object whose name is too long to take the suffix cannot have versions.
-        boolean canHaveVersions = !isDirectory && path.substring(path.lastIndexOf('/') + 1).getBytes(UTF_8).length <= MAX_NAME_BYTES;
+        boolean canHaveVersions =
+                !isDirectory && path.substring(path.lastIndexOf('/') + 1).getBytes(UTF_8).length <= MAX_NAME_BYTES;
         return canHaveVersions && filer.find(path + SUFFIX).isPresent() ? Optional.of(path) : Optional.empty();
     }
 
@@ -56,12 +58,16 @@ public record VersionedObjects(FilerClient filer, String buckets) {
         if (folder.isEmpty() || (text(folder.get(), NULL_IS_LATEST).equals("true") && plain.isPresent())) return plain;
         String name = text(folder.get(), LATEST_FILE);
         Optional<Entry> named = name.isEmpty() ? Optional.empty() : filer.find(object + SUFFIX + "/" + name);
-        return (named.isPresent() ? named : newest(object, plain)).filter(version -> !text(version, DELETE_MARKER).equals("true"));
+        return (named.isPresent() ? named : newest(object, plain))
+                .filter(version -> !text(version, DELETE_MARKER).equals("true"));
     }
 
     /** Returns whether any version of the object, or the entry at its own path, matches the predicate. */
     public boolean hasVersion(String object, Predicate<Entry> predicate) throws IOException {
-        if (filer.find(object).filter(entry -> !entry.getIsDirectory()).filter(predicate).isPresent()) return true;
+        if (filer.find(object)
+                .filter(entry -> !entry.getIsDirectory())
+                .filter(predicate)
+                .isPresent()) return true;
         String last = "";
         List<Entry> page;
         do {
@@ -90,8 +96,8 @@ public record VersionedObjects(FilerClient filer, String buckets) {
         return newest;
     }
 
-    private static final Comparator<Entry> BY_TIME = Comparator
-            .comparingLong((Entry version) -> version.getAttributes().getMtime())
+    private static final Comparator<Entry> BY_TIME = Comparator.comparingLong(
+                    (Entry version) -> version.getAttributes().getMtime())
             .thenComparingInt(version -> version.getAttributes().getMtimeNs());
 
     private static String text(Entry entry, String key) {

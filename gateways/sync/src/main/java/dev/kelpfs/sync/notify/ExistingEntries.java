@@ -28,12 +28,16 @@ public final class ExistingEntries {
     /** Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private Optional<IOException> outage = Optional.empty();
+
     @GuardedBy("this")
     private final List<String> rejected = new ArrayList<>();
+
     @GuardedBy("this")
     private long rejections;
+
     @GuardedBy("this")
     private long directories;
+
     @GuardedBy("this")
     private long files;
 
@@ -44,7 +48,8 @@ public final class ExistingEntries {
      * @param rejected the first rejected entries, with reasons
      * @param outage the failure that ended the run early; empty if all entries were sent
      */
-    public record Result(long directories, long files, long rejections, List<String> rejected, Optional<IOException> outage) {
+    public record Result(
+            long directories, long files, long rejections, List<String> rejected, Optional<IOException> outage) {
         public Result {
             rejected = List.copyOf(rejected);
         }
@@ -52,7 +57,8 @@ public final class ExistingEntries {
 
     private ExistingEntries(List<NotificationQueue> queues) {
         this.queues = List.copyOf(queues);
-        this.parallel = queues.stream().mapToInt(NotificationQueue::parallel).min().orElse(1);
+        this.parallel =
+                queues.stream().mapToInt(NotificationQueue::parallel).min().orElse(1);
         this.permits = new Semaphore(parallel);
     }
 
@@ -62,7 +68,8 @@ public final class ExistingEntries {
      * @param queues the destination queues; the caller closes them
      * @throws IOException if the filer cannot be read
      */
-    public static Result publish(FilerClient filer, String directory, List<NotificationQueue> queues) throws IOException, InterruptedException {
+    public static Result publish(FilerClient filer, String directory, List<NotificationQueue> queues)
+            throws IOException, InterruptedException {
         String buckets = filer.configuration().getDirBuckets();
         Scope scope = new Scope(directory, Scope.SECRETS, buckets.isEmpty() ? "/buckets" : buckets);
         ExistingEntries entries = new ExistingEntries(queues);

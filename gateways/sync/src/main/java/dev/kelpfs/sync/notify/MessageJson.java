@@ -18,13 +18,16 @@ final class MessageJson {
     private MessageJson() {}
 
     static String of(Message message) {
-        return JsonObject.of(json -> message.getAllFields().forEach((field, value) -> json.raw(field.getName(), field(field, value))));
+        return JsonObject.of(json ->
+                message.getAllFields().forEach((field, value) -> json.raw(field.getName(), field(field, value))));
     }
 
     private static String field(FieldDescriptor field, Object value) {
         if (!field.isRepeated()) return single(field, value);
         List<?> items = (List<?>) value;
-        if (!field.isMapField()) return JsonText.array(items.stream().map(item -> single(field, item)).toList());
+        if (!field.isMapField())
+            return JsonText.array(
+                    items.stream().map(item -> single(field, item)).toList());
         FieldDescriptor keys = field.getMessageType().findFieldByNumber(1);
         FieldDescriptor values = field.getMessageType().findFieldByNumber(2);
         return JsonObject.of(json -> items.forEach(item -> {
@@ -39,10 +42,12 @@ final class MessageJson {
             case ByteString bytes -> JsonText.quote(Base64.getEncoder().encodeToString(bytes.toByteArray()));
             case String text -> JsonText.quote(text);
             case EnumValueDescriptor choice -> String.valueOf(choice.getNumber());
-            case Integer number when field.getType() == FieldDescriptor.Type.UINT32 || field.getType() == FieldDescriptor.Type.FIXED32 ->
-                    Integer.toUnsignedString(number);
-            case Long number when field.getType() == FieldDescriptor.Type.UINT64 || field.getType() == FieldDescriptor.Type.FIXED64 ->
-                    Long.toUnsignedString(number);
+            case Integer number
+            when field.getType() == FieldDescriptor.Type.UINT32 || field.getType() == FieldDescriptor.Type.FIXED32 ->
+                Integer.toUnsignedString(number);
+            case Long number
+            when field.getType() == FieldDescriptor.Type.UINT64 || field.getType() == FieldDescriptor.Type.FIXED64 ->
+                Long.toUnsignedString(number);
             default -> String.valueOf(value);
         };
     }

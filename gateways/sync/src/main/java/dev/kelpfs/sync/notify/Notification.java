@@ -30,7 +30,8 @@ public record Notification(String key, Type type, EventNotification message) {
     static Notification of(Change change) {
         Located known = change.before().or(change::after).orElseThrow();
         EventNotification.Builder message = EventNotification.newBuilder()
-                .setDeleteChunks(change.deletesData()).setIsFromOtherCluster(change.isFromOtherCluster())
+                .setDeleteChunks(change.deletesData())
+                .setIsFromOtherCluster(change.isFromOtherCluster())
                 .addAllSignatures(change.signatures());
         change.before().ifPresent(entry -> message.setOldEntry(entry.entry()));
         change.after().ifPresent(entry -> message.setNewEntry(entry.entry()).setNewParentPath(parent(entry.path())));
@@ -51,7 +52,10 @@ public record Notification(String key, Type type, EventNotification message) {
     /** Returns the path after the change, or the key for a delete. */
     String pathAfter() {
         String parent = message.getNewParentPath();
-        return message.hasNewEntry() ? (parent.equals("/") ? "/" : parent + "/") + message.getNewEntry().getName() : key;
+        return message.hasNewEntry()
+                ? (parent.equals("/") ? "/" : parent + "/")
+                        + message.getNewEntry().getName()
+                : key;
     }
 
     /** Returns a copy without inline file contents and encryption keys, which must not be logged. */
@@ -73,7 +77,7 @@ public record Notification(String key, Type type, EventNotification message) {
      * names.
      */
     String json() {
-        return JsonObject.of(json ->
-                json.put("key", key).put("event_type", type.text()).raw("message", MessageJson.of(message)));
+        return JsonObject.of(
+                json -> json.put("key", key).put("event_type", type.text()).raw("message", MessageJson.of(message)));
     }
 }

@@ -28,11 +28,31 @@ public final class NotificationSettings {
     /** Configuration keys read by this class. */
     public static final List<KnownKey> KEYS = Stream.of(
                     KnownKey.read("notification.log", "enabled"),
-                    KnownKey.read(KAFKA, "enabled", "hosts", "topic", "sasl_enabled", "sasl_mechanism", "sasl_username", "sasl_password",
-                            "tls_enabled", "tls_ca_cert", "tls_client_cert", "tls_client_key", "tls_insecure_skip_verify"),
-                    KnownKey.read(WEBHOOK, "enabled", "endpoint", "bearer_token", "timeout_seconds", "workers", "event_types",
+                    KnownKey.read(
+                            KAFKA,
+                            "enabled",
+                            "hosts",
+                            "topic",
+                            "sasl_enabled",
+                            "sasl_mechanism",
+                            "sasl_username",
+                            "sasl_password",
+                            "tls_enabled",
+                            "tls_ca_cert",
+                            "tls_client_cert",
+                            "tls_client_key",
+                            "tls_insecure_skip_verify"),
+                    KnownKey.read(
+                            WEBHOOK,
+                            "enabled",
+                            "endpoint",
+                            "bearer_token",
+                            "timeout_seconds",
+                            "workers",
+                            "event_types",
                             "path_prefixes"))
-            .flatMap(List::stream).toList();
+            .flatMap(List::stream)
+            .toList();
 
     private NotificationSettings() {}
 
@@ -47,7 +67,8 @@ public final class NotificationSettings {
         if (configuration.flag(WEBHOOK + ".enabled", false)) {
             queues.add(new WebhookQueue(webhook(configuration, MAX_TIMEOUT_SECONDS), options(configuration)));
         }
-        if (configuration.flag(KAFKA + ".enabled", false)) queues.add(provider(QueueProvider.class, KAFKA).open(configuration));
+        if (configuration.flag(KAFKA + ".enabled", false))
+            queues.add(provider(QueueProvider.class, KAFKA).open(configuration));
         return queues;
     }
 
@@ -59,8 +80,10 @@ public final class NotificationSettings {
      * @throws ConfigurationException if no readable queue is enabled, or a setting is invalid
      */
     public static ChangeQueue openSource(Configuration configuration, String reader) throws ConfigurationException {
-        if (configuration.flag(KAFKA + ".enabled", false)) return provider(QueueProvider.class, KAFKA).openSource(configuration, reader);
-        throw new ConfigurationException("notification.toml must enable " + KAFKA + ", as on the filer; other queue types cannot be consumed");
+        if (configuration.flag(KAFKA + ".enabled", false))
+            return provider(QueueProvider.class, KAFKA).openSource(configuration, reader);
+        throw new ConfigurationException(
+                "notification.toml must enable " + KAFKA + ", as on the filer; other queue types cannot be consumed");
     }
 
     /**
@@ -75,12 +98,16 @@ public final class NotificationSettings {
             throws ConfigurationException {
         return switch (kind) {
             case "webhook" -> webhook(configuration, MAX_MESSAGE_TIMEOUT_SECONDS);
-            case "kafka", "nats", "amqp" -> provider(MessageQueueProvider.class, "notification." + kind).openMessages(configuration, files);
-            default -> throw new ConfigurationException("message target must be webhook, kafka, nats or amqp, got \"" + kind + "\"");
+            case "kafka", "nats", "amqp" ->
+                provider(MessageQueueProvider.class, "notification." + kind).openMessages(configuration, files);
+            default ->
+                throw new ConfigurationException(
+                        "message target must be webhook, kafka, nats or amqp, got \"" + kind + "\"");
         };
     }
 
-    private static <P extends MessageQueueProvider> P provider(Class<P> kind, String section) throws ConfigurationException {
+    private static <P extends MessageQueueProvider> P provider(Class<P> kind, String section)
+            throws ConfigurationException {
         try {
             return DriverLibraries.find(kind, provider -> provider.section().equals(section), "[" + section + "]");
         } catch (IOException missing) {
@@ -90,13 +117,15 @@ public final class NotificationSettings {
 
     private static Webhook webhook(Configuration configuration, int maxSeconds) throws ConfigurationException {
         return new Webhook(
-                endpoint(configuration.text(WEBHOOK + ".endpoint", "")), token(configuration.text(WEBHOOK + ".bearer_token", "")),
+                endpoint(configuration.text(WEBHOOK + ".endpoint", "")),
+                token(configuration.text(WEBHOOK + ".bearer_token", "")),
                 Duration.ofSeconds(boundedInt(configuration, WEBHOOK + ".timeout_seconds", 10, maxSeconds)));
     }
 
     private static WebhookQueue.Options options(Configuration configuration) throws ConfigurationException {
         return new WebhookQueue.Options(
-                boundedInt(configuration, WEBHOOK + ".workers", 5, 100), types(configuration.texts(WEBHOOK + ".event_types")),
+                boundedInt(configuration, WEBHOOK + ".workers", 5, 100),
+                types(configuration.texts(WEBHOOK + ".event_types")),
                 configuration.texts(WEBHOOK + ".path_prefixes"));
     }
 
@@ -108,18 +137,23 @@ public final class NotificationSettings {
         } catch (URISyntaxException malformed) {
             // Do not echo the URL: many services embed a secret in the path.
             throw new ConfigurationException(
-                    WEBHOOK + ".endpoint is not a valid URL: " + malformed.getReason() + " at position " + malformed.getIndex(), malformed);
+                    WEBHOOK + ".endpoint is not a valid URL: " + malformed.getReason() + " at position "
+                            + malformed.getIndex(),
+                    malformed);
         }
-        throw new ConfigurationException(WEBHOOK + ".endpoint must be a URL with a scheme and host, such as https://example.com/hook");
+        throw new ConfigurationException(
+                WEBHOOK + ".endpoint must be a URL with a scheme and host, such as https://example.com/hook");
     }
 
     /** Checks that the token can be sent in a header. The error message must not reveal the token. */
     private static String token(String text) throws ConfigurationException {
         if (text.chars().allMatch(c -> c > ' ' && c <= '~')) return text;
-        throw new ConfigurationException(WEBHOOK + ".bearer_token must contain only printable ASCII characters, without spaces or line breaks");
+        throw new ConfigurationException(
+                WEBHOOK + ".bearer_token must contain only printable ASCII characters, without spaces or line breaks");
     }
 
-    private static int boundedInt(Configuration configuration, String key, int defaultValue, int max) throws ConfigurationException {
+    private static int boundedInt(Configuration configuration, String key, int defaultValue, int max)
+            throws ConfigurationException {
         long number = configuration.integer(key, defaultValue);
         if (number >= 1 && number <= max) return (int) number;
         throw new ConfigurationException(key + " must be between 1 and " + max + ", got " + number);
@@ -132,7 +166,9 @@ public final class NotificationSettings {
                 types.add(Notification.Type.valueOf(name.strip().toUpperCase(Locale.ROOT)));
             } catch (IllegalArgumentException unknown) {
                 throw new ConfigurationException(
-                        WEBHOOK + ".event_types must contain only create, update, delete or rename, got \"" + name + "\"", unknown);
+                        WEBHOOK + ".event_types must contain only create, update, delete or rename, got \"" + name
+                                + "\"",
+                        unknown);
             }
         }
         return types;

@@ -36,7 +36,11 @@ public final class Notifications implements AutoCloseable {
      * @throws IOException if the filer does not respond
      */
     public static Notifications start(
-            FilerClient filer, List<NotificationQueue> queues, InstantSource clock, Ticker ticker, RandomGenerator random)
+            FilerClient filer,
+            List<NotificationQueue> queues,
+            InstantSource clock,
+            Ticker ticker,
+            RandomGenerator random)
             throws IOException {
         Notifications started = new Notifications(filer, queues);
         boolean isStarted = false;
@@ -48,9 +52,18 @@ public final class Notifications implements AutoCloseable {
                 offsets.skipExisting(clock.instant());
                 started.followers.add(ChangeFollower.start(
                         new ChangeFollower.Options(
-                                "changes", queue.name(), "notification_" + queue.name(), random.nextInt(1, Integer.MAX_VALUE), scope, 0,
+                                "changes",
+                                queue.name(),
+                                "notification_" + queue.name(),
+                                random.nextInt(1, Integer.MAX_VALUE),
+                                scope,
+                                0,
                                 queue.parallel()),
-                        filer, new NotificationTarget(queue), offsets, clock, ticker));
+                        filer,
+                        new NotificationTarget(queue),
+                        offsets,
+                        clock,
+                        ticker));
             }
             isStarted = true;
             return started;

@@ -23,6 +23,7 @@ final class Webhook implements MessageQueue {
      * an operator can fix.
      */
     private static final Set<Integer> REJECTION_STATUSES = Set.of(400, 413, 415, 422);
+
     private static final int GONE = 410;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -31,8 +32,12 @@ final class Webhook implements MessageQueue {
     private final Duration timeout;
     /** Endpoint for error messages, without the path, which is a secret for many services. */
     private final String receiver;
+
     private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NEVER).build();
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT_TIMEOUT)
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .build();
 
     /**
      * Creates a webhook.
@@ -43,20 +48,24 @@ final class Webhook implements MessageQueue {
         this.endpoint = endpoint;
         this.token = token;
         this.timeout = timeout;
-        this.receiver = endpoint.getScheme() + "://" + endpoint.getHost() + (endpoint.getPort() < 0 ? "" : ":" + endpoint.getPort());
+        this.receiver = endpoint.getScheme() + "://" + endpoint.getHost()
+                + (endpoint.getPort() < 0 ? "" : ":" + endpoint.getPort());
     }
 
     @Override
     public void send(String key, String json) throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(endpoint).timeout(timeout)
-                .header("Content-Type", "application/json").POST(BodyPublishers.ofString(json));
+        HttpRequest.Builder request = HttpRequest.newBuilder(endpoint)
+                .timeout(timeout)
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(json));
         if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
         int status = status(request.build());
         if (status / 100 == 2) return;
         String text = receiver + " returned " + status;
         if (REJECTION_STATUSES.contains(status)) throw new RejectedException(text + " for the change to " + key);
         if (status == GONE) throw new GoneException(text + ": the receiver no longer accepts messages");
-        throw new IOException(status / 100 == 3 ? text + ": the receiver has moved; set the endpoint to the new address" : text);
+        throw new IOException(
+                status / 100 == 3 ? text + ": the receiver has moved; set the endpoint to the new address" : text);
     }
 
     private int status(HttpRequest request) throws IOException {

@@ -46,7 +46,8 @@ final class WebhookQueue implements NotificationQueue {
     @Override
     public boolean wants(Notification change) {
         return (options.types.isEmpty() || options.types.contains(change.type()))
-                && (options.prefixes.isEmpty() || options.prefixes.stream().anyMatch(prefix -> isBelow(change, prefix)));
+                && (options.prefixes.isEmpty()
+                        || options.prefixes.stream().anyMatch(prefix -> isBelow(change, prefix)));
     }
 
     /**

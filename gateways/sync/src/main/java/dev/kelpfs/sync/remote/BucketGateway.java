@@ -35,7 +35,11 @@ public final class BucketGateway implements AutoCloseable {
      * @param from time from which to write back changes, overriding the stored offset
      */
     public record Options(
-            String storage, boolean hasRandomSuffix, Predicate<String> isWanted, long bytesPerSecond, Optional<Instant> from) {}
+            String storage,
+            boolean hasRandomSuffix,
+            Predicate<String> isWanted,
+            long bytesPerSecond,
+            Optional<Instant> from) {}
 
     private final ChangeFollower follower;
     private final Mounts mounts;
@@ -50,7 +54,8 @@ public final class BucketGateway implements AutoCloseable {
      *
      * @param filer the caller closes it after the gateway
      */
-    public static BucketGateway start(FilerClient filer, Options options, InstantSource clock, Ticker ticker, RandomGenerator random)
+    public static BucketGateway start(
+            FilerClient filer, Options options, InstantSource clock, Ticker ticker, RandomGenerator random)
             throws IOException {
         String configured = filer.configuration().getDirBuckets();
         String buckets = configured.isEmpty() ? "/buckets" : configured;
@@ -60,15 +65,28 @@ public final class BucketGateway implements AutoCloseable {
         offsets.skipExisting(clock.instant());
         Mounts mounts = new Mounts(filer);
         BucketTarget target = new BucketTarget(
-                filer, scope.directory(), mounts, new WriteBackTarget(
-                        filer, mounts, new ByteRate(options.bytesPerSecond, ticker), buckets),
-                options, clock, random);
+                filer,
+                scope.directory(),
+                mounts,
+                new WriteBackTarget(filer, mounts, new ByteRate(options.bytesPerSecond, ticker), buckets),
+                options,
+                clock,
+                random);
         return new BucketGateway(
                 ChangeFollower.start(
                         new ChangeFollower.Options(
-                                scope.directory(), "remote buckets", "filer.remote.gateway", random.nextInt(1, Integer.MAX_VALUE), scope,
-                                RemoteMounts.SIGNATURE, PARALLEL),
-                        filer, target, offsets, clock, ticker),
+                                scope.directory(),
+                                "remote buckets",
+                                "filer.remote.gateway",
+                                random.nextInt(1, Integer.MAX_VALUE),
+                                scope,
+                                RemoteMounts.SIGNATURE,
+                                PARALLEL),
+                        filer,
+                        target,
+                        offsets,
+                        clock,
+                        ticker),
                 mounts);
     }
 

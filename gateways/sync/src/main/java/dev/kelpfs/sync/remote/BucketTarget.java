@@ -22,6 +22,7 @@ final class BucketTarget implements ChangeTarget {
     private static final Logger LOG = LoggerFactory.getLogger(BucketTarget.class);
     /** Keeps the name within 63 characters once the suffix is added. */
     private static final int MAX_NAME = 58;
+
     private static final int PAGE = 1000;
     /** Directory in which S3 gateways keep incomplete uploads. */
     private static final String UPLOADS = ".uploads";
@@ -35,7 +36,12 @@ final class BucketTarget implements ChangeTarget {
     private final RandomGenerator random;
 
     BucketTarget(
-            FilerClient filer, String buckets, Mounts mounts, ChangeTarget files, BucketGateway.Options options, InstantSource clock,
+            FilerClient filer,
+            String buckets,
+            Mounts mounts,
+            ChangeTarget files,
+            BucketGateway.Options options,
+            InstantSource clock,
             RandomGenerator random) {
         this.filer = filer;
         this.buckets = buckets;
@@ -64,7 +70,9 @@ final class BucketTarget implements ChangeTarget {
         String bucket = path.substring(0, end);
         Optional<Origin> mounted = mounts.origin(bucket);
         return mounted.isPresent()
-                && filer.find(bucket).filter(now -> created(now) != mounted.get().createdSeconds()).isPresent();
+                && filer.find(bucket)
+                        .filter(now -> created(now) != mounted.get().createdSeconds())
+                        .isPresent();
     }
 
     private static long created(Entry bucket) {
@@ -76,14 +84,21 @@ final class BucketTarget implements ChangeTarget {
     }
 
     private synchronized void applyToBucket(Change change) throws IOException {
-        if (change.before().isPresent() && hasLostBucket(change, change.before().get().path())) {
+        if (change.before().isPresent()
+                && hasLostBucket(change, change.before().get().path())) {
             String path = change.before().get().path();
             RemoteStorageLocation location = mounts.now().all().get(path);
-            if (location != null && change.isRename() && isBucket(change.after().orElseThrow().path())) {
+            if (location != null
+                    && change.isRename()
+                    && isBucket(change.after().orElseThrow().path())) {
                 // The remote bucket keeps its name, so no object has to move.
                 mounts.mount(change.after().get().path(), location, origin(change), clock.instant());
             } else if (location != null) {
-                LOG.info("{} was deleted; keeping its remote bucket {} on {}", path, location.getBucket(), location.getName());
+                LOG.info(
+                        "{} was deleted; keeping its remote bucket {} on {}",
+                        path,
+                        location.getBucket(),
+                        location.getName());
             }
             mounts.unmount(path, clock.instant());
         }
@@ -98,17 +113,23 @@ final class BucketTarget implements ChangeTarget {
         boolean isRemoved = change.after().isEmpty() || change.isRename();
         if (!isRemoved || !mounts.isMounted(path)) return false;
         Optional<Origin> mounted = mounts.origin(path);
-        return mounted.isPresent() ? mounted.get().changeNanos() < change.timeNanos() : filer.find(path).isEmpty();
+        return mounted.isPresent()
+                ? mounted.get().changeNanos() < change.timeNanos()
+                : filer.find(path).isEmpty();
     }
 
     private static Origin origin(Change change) {
-        return new Origin(change.timeNanos(), created(change.after().orElseThrow().entry()));
+        return new Origin(
+                change.timeNanos(), created(change.after().orElseThrow().entry()));
     }
 
     private void createBucket(Change change, Located directory) throws IOException {
         String name = directory.path().substring(buckets.length() + 1);
-        boolean isOurs = isBucket(directory.path()) && !directory.entry().hasRemoteEntry()
-                && filer.find(directory.path()).filter(now -> created(now) == created(directory.entry())).isPresent();
+        boolean isOurs = isBucket(directory.path())
+                && !directory.entry().hasRemoteEntry()
+                && filer.find(directory.path())
+                        .filter(now -> created(now) == created(directory.entry()))
+                        .isPresent();
         if (!isOurs || !options.isWanted().test(name)) return;
         boolean isMounted = mounts.isMounted(directory.path());
         if (!isMounted) mountNew(directory, name, origin(change));
@@ -121,18 +142,30 @@ final class BucketTarget implements ChangeTarget {
         String storage = options.storage().isEmpty() ? mounts.primaryStorage() : options.storage();
         String remote = name.toLowerCase(Locale.ROOT);
         if (options.hasRandomSuffix()) {
-            remote = remote.substring(0, Math.min(MAX_NAME, remote.length())) + "-%04d".formatted(random.nextInt(10_000));
+            remote = remote.substring(0, Math.min(MAX_NAME, remote.length()))
+                    + "-%04d".formatted(random.nextInt(10_000));
         }
         if (mounts.hasBucket(storage, remote)) {
-            throw new IOException("bucket " + remote + " on " + storage + " is mounted on another directory; rename " + directory.path());
+            throw new IOException("bucket " + remote + " on " + storage + " is mounted on another directory; rename "
+                    + directory.path());
         }
         RemoteStorage remoteStorage = mounts.storage(storage);
         remoteStorage.createBucket(remote);
         if (!remoteStorage.isEmpty(remote)) {
-            throw new IOException("bucket " + remote + " on " + storage + " already contains objects, possibly from an earlier " + name + ", which would be overwritten; empty or rename it, use -createBucketWithRandomSuffix, or mount" + " it with remote.mount");
+            throw new IOException("bucket " + remote + " on " + storage
+                    + " already contains objects, possibly from an earlier " + name
+                    + ", which would be overwritten; empty or rename it, use -createBucketWithRandomSuffix, or mount"
+                    + " it with remote.mount");
         }
-        mounts.mount(directory.path(), RemoteStorageLocation.newBuilder().setName(storage).setBucket(remote).setPath("/").build(),
-                origin, clock.instant());
+        mounts.mount(
+                directory.path(),
+                RemoteStorageLocation.newBuilder()
+                        .setName(storage)
+                        .setBucket(remote)
+                        .setPath("/")
+                        .build(),
+                origin,
+                clock.instant());
         LOG.info("writing back {} to new bucket {} on {}", directory.path(), remote, storage);
     }
 

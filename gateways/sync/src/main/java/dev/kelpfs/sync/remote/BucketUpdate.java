@@ -35,15 +35,18 @@ public final class BucketUpdate implements AutoCloseable {
     private final String directory;
     /** Location of the objects; its key is their common key prefix. */
     private final Location location;
+
     private final String buckets;
     private final VersionedObjects versions;
     private final WriteBackTarget target;
     /** Object ETags by file path. */
     private final Map<String, String> objects = new TreeMap<>();
+
     private final Set<String> present = new HashSet<>();
     private final List<String> uploads = new ArrayList<>();
 
-    private BucketUpdate(FilerClient filer, Mounts mounts, String directory, Location location, String buckets, Ticker ticker) {
+    private BucketUpdate(
+            FilerClient filer, Mounts mounts, String directory, Location location, String buckets, Ticker ticker) {
         this.filer = filer;
         this.mounts = mounts;
         this.directory = directory;
@@ -61,19 +64,25 @@ public final class BucketUpdate implements AutoCloseable {
      * @param isWanted selects the files to upload
      * @throws IOException on failure, including if the directory is not mounted
      */
-    public static BucketUpdate of(FilerClient filer, String directory, boolean replaces, Predicate<Entry> isWanted, Ticker ticker)
+    public static BucketUpdate of(
+            FilerClient filer, String directory, boolean replaces, Predicate<Entry> isWanted, Ticker ticker)
             throws IOException, InterruptedException {
         String configured = filer.configuration().getDirBuckets();
         String buckets = configured.isEmpty() ? "/buckets" : configured;
         Mounts mounts = new Mounts(filer);
         try {
-            Location found = mounts.now().locate(directory)
-                    .orElseThrow(() -> new IOException(directory + " is not under a mount; run remote.mount to list mounts"));
+            Location found = mounts.now()
+                    .locate(directory)
+                    .orElseThrow(() ->
+                            new IOException(directory + " is not under a mount; run remote.mount to list mounts"));
             String prefix = found.key().isEmpty() || found.key().endsWith("/") ? found.key() : found.key() + "/";
             BucketUpdate update = new BucketUpdate(
                     filer, mounts, directory, new Location(found.storage(), found.bucket(), prefix), buckets, ticker);
             update.readObjects();
-            ScopeWalk.visit(filer, new Scope(directory, List.of(), buckets), (entry, bytes) -> update.compare(entry, replaces, isWanted));
+            ScopeWalk.visit(
+                    filer,
+                    new Scope(directory, List.of(), buckets),
+                    (entry, bytes) -> update.compare(entry, replaces, isWanted));
             return update;
         } catch (IOException | InterruptedException | RuntimeException failed) {
             mounts.close();
@@ -83,7 +92,8 @@ public final class BucketUpdate implements AutoCloseable {
 
     private void readObjects() throws IOException {
         mounts.storage(location.storage()).list(location.bucket(), location.key(), object -> {
-            String path = directory + "/" + object.key().substring(location.key().length());
+            String path =
+                    directory + "/" + object.key().substring(location.key().length());
             if (isPath(path)) objects.put(path, object.etag());
         });
     }
@@ -114,7 +124,8 @@ public final class BucketUpdate implements AutoCloseable {
 
     private void compare(String path, Entry file, boolean replaces, Predicate<Entry> isWanted) {
         boolean existsRemotely = objects.containsKey(path);
-        if ((!existsRemotely || (replaces && !EntryContent.isRemoteOnly(file))) && isWanted.test(file)) uploads.add(path);
+        if ((!existsRemotely || (replaces && !EntryContent.isRemoteOnly(file))) && isWanted.test(file))
+            uploads.add(path);
     }
 
     /** Returns the paths of the files to upload. */
@@ -132,7 +143,9 @@ public final class BucketUpdate implements AutoCloseable {
         if (unneeded.isEmpty()) return List.of();
         String known = location.attribute();
         ScopeWalk.visit(filer, new Scope("/", List.of(), buckets), (found, bytes) -> {
-            String object = found.entry().getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY).toStringUtf8();
+            String object = found.entry()
+                    .getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY)
+                    .toStringUtf8();
             if (EntryContent.isRemoteOnly(found.entry()) && object.startsWith(known)) {
                 unneeded.remove(directory + "/" + object.substring(known.length()));
             }

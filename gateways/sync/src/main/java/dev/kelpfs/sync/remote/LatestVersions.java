@@ -60,7 +60,8 @@ final class LatestVersions {
             versions.objectOf(before.path(), false).ifPresent(object -> removed.add(object, before.entry()));
         }
         boolean isVersioned = false;
-        for (String path : change.paths()) isVersioned |= apply(path, change.isDirectory(), change.after().isEmpty(), true);
+        for (String path : change.paths())
+            isVersioned |= apply(path, change.isDirectory(), change.after().isEmpty(), true);
         return isVersioned;
     }
 
@@ -73,7 +74,8 @@ final class LatestVersions {
         Optional<String> object = versions.objectOf(path, isDirectory);
         // Each new version also updates the directory, which points to the latest one. A deleted version may still be
         // in remote storage, which only its own change event reveals.
-        boolean affectsLatest = object.isPresent() && (isDeleted || VersionedObjects.isFolder(path, object.get()) || path.equals(object.get()));
+        boolean affectsLatest = object.isPresent()
+                && (isDeleted || VersionedObjects.isFolder(path, object.get()) || path.equals(object.get()));
         if (affectsLatest) bringUpToDate(object.get(), deletes);
         return object.isPresent();
     }
@@ -87,10 +89,15 @@ final class LatestVersions {
             if (latest.isEmpty() && !deletes) return;
             RemoteStorage storage = mounts.storage(location.storage());
             Optional<RemoteObject> remote = storage.find(location.bucket(), location.key());
-            if (remote.isPresent() && latest.filter(version -> hasTag(version, remote.get().etag())).isPresent()) return;
+            if (remote.isPresent()
+                    && latest.filter(version -> hasTag(version, remote.get().etag()))
+                            .isPresent()) return;
             if (remote.isPresent() && !wasUploadedLocally(object, remote.get())) {
-                LOG.warn("{} changed locally, but its object {} was replaced on {}; keeping the remote object",
-                        object, location.attribute(), location.storage());
+                LOG.warn(
+                        "{} changed locally, but its object {} was replaced on {}; keeping the remote object",
+                        object,
+                        location.attribute(),
+                        location.storage());
             } else if (latest.isPresent()) {
                 upload(storage, object, latest.get(), location);
             } else if (remote.isPresent()) {
@@ -121,13 +128,21 @@ final class LatestVersions {
         if (EntryContent.isEncryptedByGateway(version)) {
             throw new IOException(object + " is encrypted by the S3 gateway and can only be read through it");
         }
-        ObjectUpload.put(storage, location.bucket(), location.key(), (offset, length) -> rate.limit(filer.data().open(version, offset, length)),
-                EntryContent.size(version), version.getAttributes().getMime());
+        ObjectUpload.put(
+                storage,
+                location.bucket(),
+                location.key(),
+                (offset, length) -> rate.limit(filer.data().open(version, offset, length)),
+                EntryContent.size(version),
+                version.getAttributes().getMime());
     }
 
     private boolean wasUploadedLocally(String object, RemoteObject remote) throws IOException {
-        return removed.contains(object, remote) || versions.hasVersion(object, version ->
-                EntryContent.size(version) == remote.bytes() && (hasOpaqueTag(remote) || hasTag(version, remote.etag())));
+        return removed.contains(object, remote)
+                || versions.hasVersion(
+                        object,
+                        version -> EntryContent.size(version) == remote.bytes()
+                                && (hasOpaqueTag(remote) || hasTag(version, remote.etag())));
     }
 
     /**
@@ -140,10 +155,13 @@ final class LatestVersions {
 
     /** Returns the ETag recorded by the S3 gateway, or an empty string if there is none. */
     static String gatewayTag(Entry version) {
-        return version.getExtendedOrDefault(GATEWAY_TAG, ByteString.EMPTY).toStringUtf8().replace("\"", "");
+        return version.getExtendedOrDefault(GATEWAY_TAG, ByteString.EMPTY)
+                .toStringUtf8()
+                .replace("\"", "");
     }
 
     private static boolean hasTag(Entry version, String tag) {
-        return tag.equals(gatewayTag(version)) || EntryContent.etag(version).filter(tag::equals).isPresent();
+        return tag.equals(gatewayTag(version))
+                || EntryContent.etag(version).filter(tag::equals).isPresent();
     }
 }

@@ -38,7 +38,9 @@ final class Mounts implements AutoCloseable {
 
     private RemoteStorageMapping mapping() throws IOException {
         Optional<Entry> file = filer.find(RemoteMounts.DIRECTORY + "/" + RemoteMounts.MAPPING);
-        return file.isEmpty() ? RemoteStorageMapping.getDefaultInstance() : RemoteStorageMapping.parseFrom(file.get().getContent());
+        return file.isEmpty()
+                ? RemoteStorageMapping.getDefaultInstance()
+                : RemoteStorageMapping.parseFrom(file.get().getContent());
     }
 
     /**
@@ -50,8 +52,12 @@ final class Mounts implements AutoCloseable {
     record Origin(long changeNanos, long createdSeconds) {}
 
     void mount(String directory, RemoteStorageLocation location, Origin origin, Instant now) throws IOException {
-        filer.putValue(originKey(directory), ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES)
-                .putLong(origin.changeNanos).putLong(origin.createdSeconds).flip()));
+        filer.putValue(
+                originKey(directory),
+                ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES)
+                        .putLong(origin.changeNanos)
+                        .putLong(origin.createdSeconds)
+                        .flip()));
         write(mapping().toBuilder().putMappings(directory, location).build(), now);
     }
 
@@ -74,20 +80,32 @@ final class Mounts implements AutoCloseable {
 
     private void write(RemoteStorageMapping mapping, Instant now) throws IOException {
         long seconds = now.getEpochSecond();
-        filer.create(CreateEntryRequest.newBuilder().setDirectory(RemoteMounts.DIRECTORY).setEntry(Entry.newBuilder()
-                .setName(RemoteMounts.MAPPING).setContent(mapping.toByteString())
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(MODE).setMtime(seconds).setCrtime(seconds).setFileSize(mapping.getSerializedSize()))).build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(RemoteMounts.DIRECTORY)
+                .setEntry(Entry.newBuilder()
+                        .setName(RemoteMounts.MAPPING)
+                        .setContent(mapping.toByteString())
+                        .setAttributes(FuseAttributes.newBuilder()
+                                .setFileMode(MODE)
+                                .setMtime(seconds)
+                                .setCrtime(seconds)
+                                .setFileSize(mapping.getSerializedSize())))
+                .build());
     }
 
     /** Returns the storage for new buckets: the configured primary, or the only one. */
     String primaryStorage() throws IOException {
         String primary = mapping().getPrimaryBucketStorageName();
         if (!primary.isEmpty()) return primary;
-        List<String> names = filer.list(RemoteMounts.DIRECTORY, "", "", PAGE).stream().map(Entry::getName)
-                .filter(name -> name.endsWith(RemoteMounts.CONFIGURATION_SUFFIX)).toList();
-        if (names.size() == 1) return names.getFirst().substring(0, names.getFirst().length() - RemoteMounts.CONFIGURATION_SUFFIX.length());
-        throw new IOException(names.size() + " remote storages are configured; select one for new buckets with -createBucketAt");
+        List<String> names = filer.list(RemoteMounts.DIRECTORY, "", "", PAGE).stream()
+                .map(Entry::getName)
+                .filter(name -> name.endsWith(RemoteMounts.CONFIGURATION_SUFFIX))
+                .toList();
+        if (names.size() == 1)
+            return names.getFirst()
+                    .substring(0, names.getFirst().length() - RemoteMounts.CONFIGURATION_SUFFIX.length());
+        throw new IOException(
+                names.size() + " remote storages are configured; select one for new buckets with -createBucketAt");
     }
 
     boolean isMounted(String directory) throws IOException {
@@ -96,7 +114,9 @@ final class Mounts implements AutoCloseable {
 
     /** Returns whether a remote bucket, or any part of it, is mounted anywhere. */
     boolean hasBucket(String storage, String bucket) throws IOException {
-        return now().all().values().stream().anyMatch(each -> each.getName().equals(storage) && each.getBucket().equals(bucket));
+        return now().all().values().stream()
+                .anyMatch(each ->
+                        each.getName().equals(storage) && each.getBucket().equals(bucket));
     }
 
     /** Returns the remote location of a mounted directory, for logs and status. */

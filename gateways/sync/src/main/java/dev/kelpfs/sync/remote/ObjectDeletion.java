@@ -53,8 +53,13 @@ final class ObjectDeletion {
         boolean isLink = !file.getHardLinkId().isEmpty();
         Location object = (isLink ? now.locate(removed.path()) : now.locate(removed.path(), file)).orElseThrow();
         if (isUnreferenced(change, file, object)) deleteIfSame(object, etag);
-        else LOG.warn("keeping {} on {}: {} was not deleted but exists under another name, which may still need the" + " object", object.attribute(), object.storage(),
-                removed.path());
+        else
+            LOG.warn(
+                    "keeping {} on {}: {} was not deleted but exists under another name, which may still need the"
+                            + " object",
+                    object.attribute(),
+                    object.storage(),
+                    removed.path());
     }
 
     /**
@@ -67,14 +72,16 @@ final class ObjectDeletion {
     }
 
     private boolean isUnreferenced(Change change, Entry file, Location object) throws IOException {
-        if (change.movedTo().isPresent()) return detachMovedFile(change.movedTo().get(), file, object);
+        if (change.movedTo().isPresent())
+            return detachMovedFile(change.movedTo().get(), file, object);
         if (file.getHardLinkId().isEmpty()) return change.deletesData();
         ByteString others = filer.value(file.getHardLinkId());
         return others.isEmpty() || !needs(Entry.parseFrom(others), object);
     }
 
     private static boolean needs(Entry file, Location object) {
-        String known = file.getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY).toStringUtf8();
+        String known = file.getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY)
+                .toStringUtf8();
         return EntryContent.isRemoteOnly(file) && (known.isEmpty() || known.equals(object.attribute()));
     }
 
@@ -85,10 +92,14 @@ final class ObjectDeletion {
      */
     private boolean detachMovedFile(String path, Entry file, Location object) throws IOException {
         Optional<Entry> found = filer.find(path);
-        boolean isSame = found.isPresent() && found.get().getAttributes().getInode() == file.getAttributes().getInode();
+        boolean isSame = found.isPresent()
+                && found.get().getAttributes().getInode()
+                        == file.getAttributes().getInode();
         if (!isSame) return false;
         Entry moved = found.get();
-        boolean isReplaced = !moved.getRemoteEntry().getRemoteETag().equals(file.getRemoteEntry().getRemoteETag());
+        boolean isReplaced = !moved.getRemoteEntry()
+                .getRemoteETag()
+                .equals(file.getRemoteEntry().getRemoteETag());
         if (isReplaced && !needs(moved, object)) return true;
         return switch (notes.detach(path, filer.withContent(path, moved))) {
             case STORED -> true;

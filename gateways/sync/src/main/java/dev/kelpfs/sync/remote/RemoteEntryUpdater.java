@@ -41,17 +41,32 @@ record RemoteEntryUpdater(FilerClient filer) {
 
     /** Records that the object matches the file's content. */
     Outcome markInSync(String path, Entry file, Location location, RemoteObject object) throws IOException {
-        long written = file.getChunksList().stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
+        long written = file.getChunksList().stream()
+                .mapToLong(FileChunk::getModifiedTsNs)
+                .max()
+                .orElse(0);
         long same = Math.max(written, object.modifiedEpochSeconds() * EpochNanos.PER_SECOND);
         return update(
-                path, file, withObjectAttribute(file, location).setRemoteEntry(remote(location, object).setLastLocalSyncTsNs(same)).build(), true);
+                path,
+                file,
+                withObjectAttribute(file, location)
+                        .setRemoteEntry(remote(location, object).setLastLocalSyncTsNs(same))
+                        .build(),
+                true);
     }
 
     /** Replaces the file's content with the object's. */
     Outcome adoptRemoteContent(String path, Entry file, Location location, RemoteObject object) throws IOException {
-        Entry.Builder replaced = ContentAttributes.remove(withObjectAttribute(file, location)).clearChunks().clearContent();
-        replaced.getAttributesBuilder().clearMd5().setFileSize(object.bytes()).setMtime(object.modifiedEpochSeconds()).clearMtimeNs();
-        return update(path, file, replaced.setRemoteEntry(remote(location, object)).build(), true);
+        Entry.Builder replaced = ContentAttributes.remove(withObjectAttribute(file, location))
+                .clearChunks()
+                .clearContent();
+        replaced.getAttributesBuilder()
+                .clearMd5()
+                .setFileSize(object.bytes())
+                .setMtime(object.modifiedEpochSeconds())
+                .clearMtimeNs();
+        return update(
+                path, file, replaced.setRemoteEntry(remote(location, object)).build(), true);
     }
 
     /**
@@ -59,21 +74,39 @@ record RemoteEntryUpdater(FilerClient filer) {
      * overwrite it, because no other client has changed it.
      */
     Outcome markStale(String path, Entry file, Location location, RemoteObject object) throws IOException {
-        return update(path, file, withObjectAttribute(file, location)
-                .setRemoteEntry(RemoteEntry.newBuilder().setStorageName(location.storage()).setRemoteETag(object.etag())).build(), true);
+        return update(
+                path,
+                file,
+                withObjectAttribute(file, location)
+                        .setRemoteEntry(RemoteEntry.newBuilder()
+                                .setStorageName(location.storage())
+                                .setRemoteETag(object.etag()))
+                        .build(),
+                true);
     }
 
     /** Detaches the file from remote storage. Its content must be stored locally. */
     Outcome detach(String path, Entry file) throws IOException {
-        return update(path, file, file.toBuilder().clearRemoteEntry().removeExtended(RemoteMounts.OBJECT_ATTRIBUTE).build(), false);
+        return update(
+                path,
+                file,
+                file.toBuilder()
+                        .clearRemoteEntry()
+                        .removeExtended(RemoteMounts.OBJECT_ATTRIBUTE)
+                        .build(),
+                false);
     }
 
     private static Entry.Builder withObjectAttribute(Entry file, Location location) {
-        return file.toBuilder().putExtended(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.copyFromUtf8(location.attribute()));
+        return file.toBuilder()
+                .putExtended(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.copyFromUtf8(location.attribute()));
     }
 
     private static RemoteEntry.Builder remote(Location location, RemoteObject object) {
-        return RemoteEntry.newBuilder().setStorageName(location.storage()).setRemoteETag(object.etag()).setRemoteSize(object.bytes())
+        return RemoteEntry.newBuilder()
+                .setStorageName(location.storage())
+                .setRemoteETag(object.etag())
+                .setRemoteSize(object.bytes())
                 .setRemoteMtime(object.modifiedEpochSeconds());
     }
 
@@ -85,7 +118,9 @@ record RemoteEntryUpdater(FilerClient filer) {
     private Outcome update(String path, Entry before, Entry after, boolean isOurs) throws IOException {
         int slash = path.lastIndexOf('/');
         UpdateEntryRequest.Builder request = UpdateEntryRequest.newBuilder()
-                .setDirectory(slash == 0 ? "/" : path.substring(0, slash)).setEntry(after).setCondition(sameContent(before));
+                .setDirectory(slash == 0 ? "/" : path.substring(0, slash))
+                .setEntry(after)
+                .setCondition(sameContent(before));
         if (isOurs) request.addSignatures(RemoteMounts.SIGNATURE);
         try {
             filer.update(request.build());
@@ -98,13 +133,17 @@ record RemoteEntryUpdater(FilerClient filer) {
     }
 
     private static WriteCondition sameContent(Entry file) {
-        List<String> ids = file.getChunksList().stream().flatMap(chunk -> ChunkIds.of(chunk).stream()).map(FileId::toString).toList();
+        List<String> ids = file.getChunksList().stream()
+                .flatMap(chunk -> ChunkIds.of(chunk).stream())
+                .map(FileId::toString)
+                .toList();
         WriteCondition.Builder same = WriteCondition.newBuilder()
                 .addClauses(Clause.newBuilder().setKind(Kind.IF_CHUNKS_EQUAL).addAllFids(ids));
         if (file.getContent().isEmpty()) return same.build();
         // A chunk comparison cannot distinguish files with inline content.
         Clause.Builder tag = Clause.newBuilder().setKind(Kind.IF_ETAG_MATCH);
-        Optional.ofNullable(file.getExtendedMap().get(GATEWAY_TAG)).ifPresent(known -> tag.addEtags(known.toStringUtf8()));
+        Optional.ofNullable(file.getExtendedMap().get(GATEWAY_TAG))
+                .ifPresent(known -> tag.addEtags(known.toStringUtf8()));
         EntryContent.etag(file).ifPresent(tag::addEtags);
         return same.addClauses(tag).build();
     }

@@ -17,7 +17,9 @@ final class RemovedVersions {
     private record Version(String object, long bytes, String gatewayTag, String filerTag) {
         boolean matches(String object, RemoteObject remote) {
             boolean hasTag = remote.etag().equals(gatewayTag) || remote.etag().equals(filerTag);
-            return this.object.equals(object) && bytes == remote.bytes() && (hasTag || LatestVersions.hasOpaqueTag(remote));
+            return this.object.equals(object)
+                    && bytes == remote.bytes()
+                    && (hasTag || LatestVersions.hasOpaqueTag(remote));
         }
     }
 
@@ -33,8 +35,13 @@ final class RemovedVersions {
     synchronized void add(String object, Entry version) {
         // A retried change only indicates that the path did not exist.
         if (version.getName().isEmpty()) return;
-        versions.put(new Version(
-                object, EntryContent.size(version), LatestVersions.gatewayTag(version), EntryContent.etag(version).orElse("")), true);
+        versions.put(
+                new Version(
+                        object,
+                        EntryContent.size(version),
+                        LatestVersions.gatewayTag(version),
+                        EntryContent.etag(version).orElse("")),
+                true);
     }
 
     synchronized boolean contains(String object, RemoteObject remote) {

@@ -46,19 +46,35 @@ public final class WriteBack implements AutoCloseable {
      * @throws IOException if the directory is not mounted
      */
     public static WriteBack start(
-            FilerClient filer, String directory, long bytesPerSecond, Optional<Instant> from, InstantSource clock, Ticker ticker,
-            RandomGenerator random) throws IOException {
+            FilerClient filer,
+            String directory,
+            long bytesPerSecond,
+            Optional<Instant> from,
+            InstantSource clock,
+            Ticker ticker,
+            RandomGenerator random)
+            throws IOException {
         Mounts mounts = new Mounts(filer);
-        if (!mounts.isMounted(directory)) throw new IOException(directory + " is not mounted; run remote.mount in weed shell to list mounts");
+        if (!mounts.isMounted(directory))
+            throw new IOException(directory + " is not mounted; run remote.mount in weed shell to list mounts");
         String buckets = filer.configuration().getDirBuckets();
         Scope scope = new Scope(directory, List.of(), buckets.isEmpty() ? "/buckets" : buckets);
         OffsetStore offsets = new OffsetStore(filer, offsetKey(scope.directory()));
         if (from.isPresent()) offsets.setOffset(nanos(from.get()));
         ChangeFollower follower = ChangeFollower.start(
                 new ChangeFollower.Options(
-                        scope.directory(), mounts.locationLabel(scope.directory()), "filer.remote.sync", random.nextInt(1, Integer.MAX_VALUE),
-                        scope, RemoteMounts.SIGNATURE, PARALLEL),
-                filer, new WriteBackTarget(filer, mounts, new ByteRate(bytesPerSecond, ticker), scope.buckets()), offsets, clock, ticker);
+                        scope.directory(),
+                        mounts.locationLabel(scope.directory()),
+                        "filer.remote.sync",
+                        random.nextInt(1, Integer.MAX_VALUE),
+                        scope,
+                        RemoteMounts.SIGNATURE,
+                        PARALLEL),
+                filer,
+                new WriteBackTarget(filer, mounts, new ByteRate(bytesPerSecond, ticker), scope.buckets()),
+                offsets,
+                clock,
+                ticker);
         return new WriteBack(follower, mounts, scope.directory());
     }
 

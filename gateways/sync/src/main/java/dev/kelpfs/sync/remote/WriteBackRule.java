@@ -26,8 +26,10 @@ final class WriteBackRule {
     static Action decide(Entry file, Location target) {
         if (!file.hasRemoteEntry()) return Action.UPLOAD;
         RemoteEntry remote = file.getRemoteEntry();
-        if (RemoteMounts.hasLocalChanges(file) && (hasLocalContent(file) || remote.getRemoteSize() == 0)) return Action.UPLOAD;
-        String known = file.getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY).toStringUtf8();
+        if (RemoteMounts.hasLocalChanges(file) && (hasLocalContent(file) || remote.getRemoteSize() == 0))
+            return Action.UPLOAD;
+        String known = file.getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY)
+                .toStringUtf8();
         // Files mounted by SeaweedFS lack this attribute; their object key follows from the path.
         return known.isEmpty() || known.equals(target.attribute()) ? Action.NOTHING : Action.MOVE;
     }

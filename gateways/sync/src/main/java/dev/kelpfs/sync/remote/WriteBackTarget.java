@@ -54,7 +54,8 @@ final class WriteBackTarget implements ChangeTarget {
     public boolean isOutage(IOException failure) {
         return RemoteStorages.isOutage(failure)
                 || (failure instanceof FilerException filerFailure
-                        && (filerFailure.reason() == Reason.UNREACHABLE || filerFailure.reason() == Reason.OUTCOME_UNKNOWN));
+                        && (filerFailure.reason() == Reason.UNREACHABLE
+                                || filerFailure.reason() == Reason.OUTCOME_UNKNOWN));
     }
 
     @Override
@@ -75,11 +76,14 @@ final class WriteBackTarget implements ChangeTarget {
         if (versions.upload(path)) return;
         Optional<Entry> file = filer.find(path).filter(entry -> !entry.getIsDirectory());
         if (file.isEmpty()) return;
-        if (EntryContent.isRemoteOnly(file.get())) throw new IOException(path + " has no local content, and its remote object is missing");
-        Location location = mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is no longer mounted"));
+        if (EntryContent.isRemoteOnly(file.get()))
+            throw new IOException(path + " has no local content, and its remote object is missing");
+        Location location =
+                mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is no longer mounted"));
         Location known = mounts.now().locate(path, file.get()).orElse(location);
         upload(mounts.storage(location.storage()), path, file.get(), location);
-        if (!known.equals(location)) deletion.deleteIfSame(known, file.get().getRemoteEntry().getRemoteETag());
+        if (!known.equals(location))
+            deletion.deleteIfSame(known, file.get().getRemoteEntry().getRemoteETag());
     }
 
     /** Deletes an object, unless it was replaced or a file references it. */
@@ -106,17 +110,22 @@ final class WriteBackTarget implements ChangeTarget {
                 return;
             }
             case UPLOAD -> {
-                if (!isSuperseded(storage, file, entry, target.get(), changedSeconds)) upload(storage, file.path(), entry, target.get());
+                if (!isSuperseded(storage, file, entry, target.get(), changedSeconds))
+                    upload(storage, file.path(), entry, target.get());
             }
             case MOVE -> move(storage, file.path(), entry, known, target.get());
         }
         // Delete the old object last, so that the content is never missing.
-        if (!known.equals(target.get())) deletion.deleteIfSame(known, entry.getRemoteEntry().getRemoteETag());
+        if (!known.equals(target.get()))
+            deletion.deleteIfSame(known, entry.getRemoteEntry().getRemoteETag());
     }
 
-    private void move(RemoteStorage storage, String path, Entry entry, Location known, Location target) throws IOException {
-        boolean isSameBucket = known.storage().equals(target.storage()) && known.bucket().equals(target.bucket());
-        Optional<RemoteObject> copy = isSameBucket ? storage.copy(known.bucket(), known.key(), target.key()) : Optional.empty();
+    private void move(RemoteStorage storage, String path, Entry entry, Location known, Location target)
+            throws IOException {
+        boolean isSameBucket =
+                known.storage().equals(target.storage()) && known.bucket().equals(target.bucket());
+        Optional<RemoteObject> copy =
+                isSameBucket ? storage.copy(known.bucket(), known.key(), target.key()) : Optional.empty();
         if (copy.isPresent()) recordObject(path, entry, target, copy.get());
         else upload(storage, path, filer.withContent(path, entry), target);
     }
@@ -127,17 +136,23 @@ final class WriteBackTarget implements ChangeTarget {
      *
      * @param file the file as of the change; it may have been uploaded before a crash
      */
-    private boolean isSuperseded(RemoteStorage storage, Located file, Entry entry, Location target, long changedSeconds) throws IOException {
+    private boolean isSuperseded(RemoteStorage storage, Located file, Entry entry, Location target, long changedSeconds)
+            throws IOException {
         Optional<RemoteObject> remote = storage.find(target.bucket(), target.key());
         if (remote.isEmpty()) return false;
         String etag = remote.get().etag();
-        boolean isKnown = etag.equals(entry.getRemoteEntry().getRemoteETag()) || replaced.contains(file.path(), etag)
+        boolean isKnown = etag.equals(entry.getRemoteEntry().getRemoteETag())
+                || replaced.contains(file.path(), etag)
                 || EntryContent.etag(file.entry()).filter(etag::equals).isPresent()
                 || EntryContent.etag(entry).filter(etag::equals).isPresent();
         if (isKnown) return false;
         boolean isLater = remote.get().modifiedEpochSeconds() > changedSeconds;
-        LOG.warn("conflict: {} changed locally and its object {} was replaced on {}; keeping the newer {}",
-                file.path(), target.attribute(), target.storage(), isLater ? "remote object" : "local file");
+        LOG.warn(
+                "conflict: {} changed locally and its object {} was replaced on {}; keeping the newer {}",
+                file.path(),
+                target.attribute(),
+                target.storage(),
+                isLater ? "remote object" : "local file");
         if (isLater) entryUpdater.adoptRemoteContent(file.path(), entry, target, remote.get());
         return isLater;
     }
@@ -147,19 +162,24 @@ final class WriteBackTarget implements ChangeTarget {
             throw new IOException(path + " is encrypted by the S3 gateway and can only be read through it");
         }
         RemoteObject object = ObjectUpload.put(
-                storage, target.bucket(), target.key(), (offset, length) -> rate.limit(filer.data().open(entry, offset, length)),
-                EntryContent.size(entry), entry.getAttributes().getMime());
+                storage,
+                target.bucket(),
+                target.key(),
+                (offset, length) -> rate.limit(filer.data().open(entry, offset, length)),
+                EntryContent.size(entry),
+                entry.getAttributes().getMime());
         recordObject(path, entry, target, object);
     }
 
     /** Records the object in the file's entry. If the file was deleted in the meantime, deletes the object too. */
     private void recordObject(String path, Entry entry, Location target, RemoteObject object) throws IOException {
         switch (entryUpdater.markInSync(path, entry, target, object)) {
-            case STORED -> { }
+            case STORED -> {}
             case DELETED -> deletion.deleteIfSame(target, object.etag());
             case CHANGED -> {
                 // The event for that change will follow.
-                Optional<Entry> now = filer.find(path).filter(file -> !file.getIsDirectory() && !EntryContent.isRemoteOnly(file));
+                Optional<Entry> now =
+                        filer.find(path).filter(file -> !file.getIsDirectory() && !EntryContent.isRemoteOnly(file));
                 if (now.isPresent()) entryUpdater.markStale(path, now.get(), target, object);
             }
         }

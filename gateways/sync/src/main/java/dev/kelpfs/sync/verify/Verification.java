@@ -46,7 +46,7 @@ public final class Verification {
     private final long newestSeconds;
     private final Consumer<Difference> report;
     private final Map<Kind, Long> differences = new EnumMap<>(Kind.class);
-    private Runnable progressListener = () -> { };
+    private Runnable progressListener = () -> {};
     private long directories;
     private long files;
     private long recent;
@@ -83,7 +83,8 @@ public final class Verification {
      */
     public Summary run() throws IOException {
         for (Side side : List.of(a, b)) {
-            if (side.filer.find(side.directory).isEmpty()) throw new IOException("cannot compare: directory " + side.directory + " does not exist");
+            if (side.filer.find(side.directory).isEmpty())
+                throw new IOException("cannot compare: directory " + side.directory + " does not exist");
         }
         compare(a.directory, b.directory);
         return new Summary(directories, files, recent, differences);
@@ -94,7 +95,9 @@ public final class Verification {
         Cursor cursorB = new Cursor(b.filer, directoryB);
         while (cursorA.current != null || cursorB.current != null) {
             progressListener.run();
-            int order = cursorA.current == null ? 1 : cursorB.current == null ? -1 : ORDER.compare(cursorA.current, cursorB.current);
+            int order = cursorA.current == null
+                    ? 1
+                    : cursorB.current == null ? -1 : ORDER.compare(cursorA.current, cursorB.current);
             if (order < 0) {
                 reportUnmatched(Kind.MISSING, a.filer, directoryA, cursorA.take());
             } else if (order > 0) {
@@ -116,7 +119,8 @@ public final class Verification {
         } else if (!isRecent(entryA) && !isRecent(entryB)) {
             files++;
             Optional<Kind> kind = Difference.between(entryA, entryB);
-            if (kind.isPresent()) recordDifference(new Difference(kind.get(), path, Optional.of(entryA), Optional.of(entryB)));
+            if (kind.isPresent())
+                recordDifference(new Difference(kind.get(), path, Optional.of(entryA), Optional.of(entryB)));
         }
     }
 
@@ -126,10 +130,13 @@ public final class Verification {
         String path = child(directory, entry);
         if (path.equals(SYSTEM) || (!entry.getIsDirectory() && isRecent(entry))) return;
         Optional<Entry> present = Optional.of(entry);
-        recordDifference(kind == Kind.MISSING
-                ? new Difference(kind, path, present, Optional.empty()) : new Difference(kind, path, Optional.empty(), present));
+        recordDifference(
+                kind == Kind.MISSING
+                        ? new Difference(kind, path, present, Optional.empty())
+                        : new Difference(kind, path, Optional.empty(), present));
         if (!entry.getIsDirectory()) return;
-        for (Cursor below = new Cursor(filer, path); below.current != null; ) reportUnmatched(kind, filer, path, below.take());
+        for (Cursor below = new Cursor(filer, path); below.current != null; )
+            reportUnmatched(kind, filer, path, below.take());
     }
 
     private boolean isRecent(Entry file) {

@@ -17,11 +17,16 @@ class BackupOffsetTest {
     /** Otherwise a second backup would start at the first one's offset and miss all older files. */
     @Test
     void eachBackupHasSeparateOffset() throws IOException {
-        RemoteConf cloud = RemoteConf.newBuilder().setName("c").setType("s3").setS3Endpoint("http://127.0.0.1:1").build();
+        RemoteConf cloud = RemoteConf.newBuilder()
+                .setName("c")
+                .setType("s3")
+                .setS3Endpoint("http://127.0.0.1:1")
+                .build();
         try (RemoteStorage storage = RemoteStorages.open(cloud, EndpointPolicy.ANY);
                 Sink local = new LocalSink(new MemoryDisk(), Path.of("/backup"))) {
             List<ByteString> keys = List.of(
-                    Backup.offsetKey("/", local), Backup.offsetKey("/photos", local),
+                    Backup.offsetKey("/", local),
+                    Backup.offsetKey("/photos", local),
                     Backup.offsetKey("/", new BucketSink("s3", storage, "one", "/backup")),
                     Backup.offsetKey("/", new BucketSink("s3", storage, "two", "/backup")));
             assertThat(keys).doesNotHaveDuplicates();

@@ -67,11 +67,17 @@ class BackupTargetTest {
         }
     }
 
-    private final FilerClient unusedFiler = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse("localhost:1")));
+    private final FilerClient unusedFiler =
+            FilerClient.connect(FilerClientOptions.of(ServerAddress.parse("localhost:1")));
     private final FilesOnly sink = new FilesOnly();
     private final BackupTarget target = new BackupTarget(
-            unusedFiler, new Scope("/", List.of(), "/buckets"), new SinkPaths(path -> false, Optional.empty()), sink, true,
-            new ByteRate(0, Ticker.system()), 0);
+            unusedFiler,
+            new Scope("/", List.of(), "/buckets"),
+            new SinkPaths(path -> false, Optional.empty()),
+            sink,
+            true,
+            new ByteRate(0, Ticker.system()),
+            0);
 
     @AfterEach
     void close() {
@@ -80,21 +86,32 @@ class BackupTargetTest {
 
     @Test
     void doesNotCopyBucketSettingsAsFile() throws IOException {
-        Entry bucket = Entry.newBuilder().setName("photos").setIsDirectory(true).setContent(ByteString.copyFromUtf8("tags")).build();
+        Entry bucket = Entry.newBuilder()
+                .setName("photos")
+                .setIsDirectory(true)
+                .setContent(ByteString.copyFromUtf8("tags"))
+                .build();
         target.copy(new Located("/buckets/photos", bucket));
         assertThat(sink.paths).isEmpty();
     }
 
     @Test
     void tracksEntryThatIsBothFileAndDirectory() throws IOException {
-        Located both = new Located("/a", Entry.newBuilder().setName("a").setIsDirectory(true).setContent(ByteString.copyFromUtf8("bytes"))
-                .setAttributes(FuseAttributes.newBuilder().setFileSize(5)).build());
+        Located both = new Located(
+                "/a",
+                Entry.newBuilder()
+                        .setName("a")
+                        .setIsDirectory(true)
+                        .setContent(ByteString.copyFromUtf8("bytes"))
+                        .setAttributes(FuseAttributes.newBuilder().setFileSize(5))
+                        .build());
         target.apply(new Change(1, Optional.empty(), Optional.of(both), List.of()));
         assertThat(sink.paths).containsExactly("a");
         target.apply(new Change(2, Optional.of(both), Optional.empty(), List.of()));
         assertThat(sink.paths).isEmpty();
 
-        Located directory = new Located("/a", Entry.newBuilder().setName("a").setIsDirectory(true).build());
+        Located directory = new Located(
+                "/a", Entry.newBuilder().setName("a").setIsDirectory(true).build());
         target.apply(new Change(3, Optional.of(directory), Optional.of(both), List.of()));
         assertThat(sink.paths).containsExactly("a");
         target.apply(new Change(4, Optional.of(both), Optional.of(directory), List.of()));

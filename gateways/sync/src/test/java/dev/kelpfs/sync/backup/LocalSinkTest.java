@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 
 class LocalSinkTest {
     private static final Path ROOT = Path.of("/backup");
-    private static final Entry FILE =
-            Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setFileSize(5).setMtime(1_797_000_000)).build();
+    private static final Entry FILE = Entry.newBuilder()
+            .setAttributes(FuseAttributes.newBuilder().setFileSize(5).setMtime(1_797_000_000))
+            .build();
 
     private final RandomGenerator random = new SplittableRandom(1);
     private final MemoryDisk disk = new MemoryDisk();
@@ -40,7 +41,12 @@ class LocalSinkTest {
 
         assertThat(read("a/b/f")).isEqualTo("hello");
         assertThat(sink.has("a/b/f", FILE)).isTrue();
-        assertThat(sink.has("a/b/f", FILE.toBuilder().setAttributes(FILE.getAttributes().toBuilder().setMtime(5)).build())).isFalse();
+        assertThat(sink.has(
+                        "a/b/f",
+                        FILE.toBuilder()
+                                .setAttributes(FILE.getAttributes().toBuilder().setMtime(5))
+                                .build()))
+                .isFalse();
         assertThat(disk.list(ROOT.resolve("a/b"))).containsExactly("f");
     }
 
@@ -52,12 +58,16 @@ class LocalSinkTest {
         assertThat(new LocalSink(disk, Path.of("/other")).id(false, random)).isNotEqualTo(id);
 
         String name = disk.list(ROOT).getFirst();
-        assertThat(LocalSink.isId(name)).as("excluded when a restored backup is backed up again: " + name).isTrue();
+        assertThat(LocalSink.isId(name))
+                .as("excluded when a restored backup is backed up again: " + name)
+                .isTrue();
     }
 
     @Test
     void failsIfExpectedBackupIsMissing() throws IOException {
-        assertThatThrownBy(() -> sink.id(true, random)).isInstanceOf(IOException.class).hasMessageContaining("/backup is empty");
+        assertThatThrownBy(() -> sink.id(true, random))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("/backup is empty");
         sink.put("f", FILE, text("from a release that gave no ids"));
         assertThat(sink.id(true, random)).isNotEmpty();
     }
@@ -70,15 +80,21 @@ class LocalSinkTest {
             real.createDirectory("open", withMode(0777));
             real.put("d/private", withMode(0600), text("hello"));
             real.put("d/shared", withMode(0640), text("hello"));
-            assertThat(permissions(directory.resolve("d"))).as("must stay writable for later changes").isEqualTo("rwxr-x---");
-            assertThat(permissions(directory.resolve("open"))).as("others must not be able to create links").isEqualTo("rwxrwxr-x");
+            assertThat(permissions(directory.resolve("d")))
+                    .as("must stay writable for later changes")
+                    .isEqualTo("rwxr-x---");
+            assertThat(permissions(directory.resolve("open")))
+                    .as("others must not be able to create links")
+                    .isEqualTo("rwxrwxr-x");
             assertThat(permissions(directory.resolve("d/private"))).isEqualTo("rw-------");
             assertThat(permissions(directory.resolve("d/shared"))).isEqualTo("rw-r-----");
         }
     }
 
     private static Entry withMode(int mode) {
-        return FILE.toBuilder().setAttributes(FILE.getAttributes().toBuilder().setFileMode(mode)).build();
+        return FILE.toBuilder()
+                .setAttributes(FILE.getAttributes().toBuilder().setFileMode(mode))
+                .build();
     }
 
     private static String permissions(Path path) throws IOException {
@@ -95,7 +111,8 @@ class LocalSinkTest {
             }
         };
 
-        assertThatThrownBy(() -> sink.put("f", FILE, (offset, length) -> broken)).hasMessage("the chunk is lost");
+        assertThatThrownBy(() -> sink.put("f", FILE, (offset, length) -> broken))
+                .hasMessage("the chunk is lost");
         assertThat(read("f")).isEqualTo("hello");
         assertThat(disk.list(ROOT)).containsExactly("f");
     }
@@ -118,13 +135,18 @@ class LocalSinkTest {
         for (String path : List.of("../f", "a/../../f", "a//f", "./f")) {
             assertThatThrownBy(() -> plain.of(path, FILE)).isInstanceOf(IllegalArgumentException.class);
         }
-        assertThat(new SinkPaths(path -> false, Optional.of(ZoneId.of("UTC"))).of("a/f", FILE)).contains("2026-12-11/a/f");
+        assertThat(new SinkPaths(path -> false, Optional.of(ZoneId.of("UTC"))).of("a/f", FILE))
+                .contains("2026-12-11/a/f");
     }
 
     @Test
     void wildcardsMatchWholeNames() {
-        assertThat(new NamePatterns(List.of("*.t?p")).onName()).accepts("a/b.tmp", "x.tip").rejects("a.tmp/b", "b.tmpx", "b.tp");
-        assertThat(new NamePatterns(List.of(".git")).onAnyPart()).accepts("a/.git/b", ".git").rejects("a/x.git/b");
+        assertThat(new NamePatterns(List.of("*.t?p")).onName())
+                .accepts("a/b.tmp", "x.tip")
+                .rejects("a.tmp/b", "b.tmpx", "b.tp");
+        assertThat(new NamePatterns(List.of(".git")).onAnyPart())
+                .accepts("a/.git/b", ".git")
+                .rejects("a/x.git/b");
     }
 
     private static Sink.Content text(String text) {

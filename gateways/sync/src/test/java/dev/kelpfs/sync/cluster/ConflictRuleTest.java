@@ -21,7 +21,9 @@ class ConflictRuleTest {
     /** SeaweedFS tools must be able to resume from the same offset. */
     @Test
     void offsetKeyMatchesSeaweed() {
-        assertThat(ClusterSync.offsetKey("/", 0x01020304)).isEqualTo(ByteString.copyFromUtf8("sync.\u0001\u0002\u0003\u0004"));
-        assertThat(ClusterSync.offsetKey("/buckets/x", 1)).isEqualTo(ByteString.copyFromUtf8("sync./buckets/x\0\0\0\u0001"));
+        assertThat(ClusterSync.offsetKey("/", 0x01020304))
+                .isEqualTo(ByteString.copyFromUtf8("sync.\u0001\u0002\u0003\u0004"));
+        assertThat(ClusterSync.offsetKey("/buckets/x", 1))
+                .isEqualTo(ByteString.copyFromUtf8("sync./buckets/x\0\0\0\u0001"));
     }
 }

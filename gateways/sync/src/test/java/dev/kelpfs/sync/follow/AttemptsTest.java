@@ -23,7 +23,8 @@ class AttemptsTest {
 
     @Test
     void defersChangeThatFailsWhileOthersSucceed() {
-        for (int i = 0; i < 8; i++) assertThat(attempts.failed(true, i)).as("attempt " + i).isFalse();
+        for (int i = 0; i < 8; i++)
+            assertThat(attempts.failed(true, i)).as("attempt " + i).isFalse();
         assertThat(attempts.failed(true, 8)).isTrue();
     }
 }

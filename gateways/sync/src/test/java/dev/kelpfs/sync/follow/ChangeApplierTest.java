@@ -86,14 +86,18 @@ class ChangeApplierTest {
             }
         };
         FilerClientOptions unusedFiler = FilerClientOptions.of(ServerAddress.parse("localhost:1"));
-        try (FilerClient source = FilerClient.connect(unusedFiler); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            ChangeApplier applier =
-                    new ChangeApplier("test", source, target, 1, 1, ByteString.EMPTY, ticker, threads, new WaitReason("test"));
+        try (FilerClient source = FilerClient.connect(unusedFiler);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            ChangeApplier applier = new ChangeApplier(
+                    "test", source, target, 1, 1, ByteString.EMPTY, ticker, threads, new WaitReason("test"));
             try {
                 applier.take(created(BAD, 2), 0);
                 firstFailure.await();
                 for (int i = 0; i < OTHERS; i++) applier.take(created("/good/" + i, 3 + i), 0);
-                Await.until("only the rejected change is pending", Await.MAX_TIMEOUT, () -> applier.counts().pending() == 1);
+                Await.until(
+                        "only the rejected change is pending",
+                        Await.MAX_TIMEOUT,
+                        () -> applier.counts().pending() == 1);
                 assertThat(target.applied).hasSize(OTHERS);
             } finally {
                 others.countDown();
@@ -106,7 +110,8 @@ class ChangeApplierTest {
     void pauseBlocksChangesNotYetStarted() throws Exception {
         Target target = new Target();
         FilerClientOptions unusedFiler = FilerClientOptions.of(ServerAddress.parse("localhost:1"));
-        try (FilerClient source = FilerClient.connect(unusedFiler); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (FilerClient source = FilerClient.connect(unusedFiler);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             ChangeApplier applier = new ChangeApplier(
                     "test", source, target, 1, 1, ByteString.EMPTY, Ticker.system(), threads, new WaitReason("test"));
             applier.take(created(SLOW, 2), 0);
@@ -117,7 +122,10 @@ class ChangeApplierTest {
                 applier.take(created("/good/" + i, 3 + i), 0);
             }
             target.slowReleased.countDown();
-            Await.until("the in-flight change is applied", Await.MAX_TIMEOUT, () -> applier.counts().pending() == OTHERS);
+            Await.until(
+                    "the in-flight change is applied",
+                    Await.MAX_TIMEOUT,
+                    () -> applier.counts().pending() == OTHERS);
             assertThat(target.applied).containsExactly(SLOW);
             applier.setPaused(false);
             applier.awaitAll();
@@ -130,9 +138,18 @@ class ChangeApplierTest {
         FailedPaths failed = new FailedPaths();
         failed.add(BAD, 1, "refused", 0);
         FilerClientOptions unusedFiler = FilerClientOptions.of(ServerAddress.parse("localhost:1"));
-        try (FilerClient source = FilerClient.connect(unusedFiler); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (FilerClient source = FilerClient.connect(unusedFiler);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             ChangeApplier applier = new ChangeApplier(
-                    "test", source, new Target(), 1, 1, failed.encode(), Ticker.system(), threads, new WaitReason("test"));
+                    "test",
+                    source,
+                    new Target(),
+                    1,
+                    1,
+                    failed.encode(),
+                    Ticker.system(),
+                    threads,
+                    new WaitReason("test"));
             assertThat(applier.counts().failed()).isEqualTo(1);
             applier.skip(BAD);
             assertThat(applier.counts().failed()).isZero();
@@ -141,7 +158,11 @@ class ChangeApplierTest {
     }
 
     private static Change created(String path, long nanos) {
-        Located entry = new Located(path, Entry.newBuilder().setName(path.substring(path.lastIndexOf('/') + 1)).build());
+        Located entry = new Located(
+                path,
+                Entry.newBuilder()
+                        .setName(path.substring(path.lastIndexOf('/') + 1))
+                        .build());
         return new Change(nanos, Optional.empty(), Optional.of(entry), List.of());
     }
 }

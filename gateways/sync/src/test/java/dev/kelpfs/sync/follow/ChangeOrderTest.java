@@ -47,7 +47,10 @@ class ChangeOrderTest {
     @Test
     void renameBlocksBothPaths() {
         Step rename = add(new Change(
-                1, Optional.of(new Located("/from", entry(false))), Optional.of(new Located("/to", entry(false))), List.of()));
+                1,
+                Optional.of(new Located("/from", entry(false))),
+                Optional.of(new Located("/to", entry(false))),
+                List.of()));
         Step from = add(file("/from"));
         Step to = add(file("/to"));
 
@@ -63,7 +66,8 @@ class ChangeOrderTest {
         Map<Step, Integer> ended = new HashMap<>();
         while (ended.size() < 3000) {
             if (all.size() < 3000 && random.nextInt(3) > 0) {
-                String path = "/" + random.nextInt(3) + "/" + random.nextInt(3) + (random.nextBoolean() ? "/" + random.nextInt(3) : "");
+                String path = "/" + random.nextInt(3) + "/" + random.nextInt(3)
+                        + (random.nextBoolean() ? "/" + random.nextInt(3) : "");
                 Step step = add(random.nextInt(4) == 0 ? directory(path) : file(path));
                 all.add(step);
                 if (step.isReady()) ready.add(step);
@@ -76,7 +80,8 @@ class ChangeOrderTest {
         for (int i = 0; i < all.size(); i++) {
             int end = ended.get(all.get(i));
             for (int j = i + 1; j < Math.min(all.size(), i + 50); j++) {
-                if (overlap(all.get(i).change, all.get(j).change)) assertThat(ended.get(all.get(j))).isGreaterThan(end);
+                if (overlap(all.get(i).change, all.get(j).change))
+                    assertThat(ended.get(all.get(j))).isGreaterThan(end);
             }
         }
     }
@@ -85,7 +90,8 @@ class ChangeOrderTest {
         String path = change.paths().getFirst();
         String otherPath = other.paths().getFirst();
         return path.equals(otherPath)
-                || change.isDirectory() && otherPath.startsWith(path + "/") || other.isDirectory() && path.startsWith(otherPath + "/");
+                || change.isDirectory() && otherPath.startsWith(path + "/")
+                || other.isDirectory() && path.startsWith(otherPath + "/");
     }
 
     private Step add(Change change) {

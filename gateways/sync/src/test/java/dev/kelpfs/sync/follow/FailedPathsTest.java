@@ -12,8 +12,10 @@ class FailedPathsTest {
     void backsOffAndPersistsReasons() throws Exception {
         failures.add("/a", 7, "chunk lost", 0);
         assertThat(failures.takeDue(seconds(4), 10)).isEmpty();
-        assertThat(failures.takeDue(seconds(5), 10)).singleElement()
-                .satisfies(item -> assertThat(item.getPath() + " " + item.getReason()).isEqualTo("/a chunk lost"));
+        assertThat(failures.takeDue(seconds(5), 10))
+                .singleElement()
+                .satisfies(item ->
+                        assertThat(item.getPath() + " " + item.getReason()).isEqualTo("/a chunk lost"));
         failures.add("/a", 9, "still lost", seconds(5));
         assertThat(failures.takeDue(seconds(14), 10)).isEmpty();
         assertThat(failures.takeDue(seconds(15), 10)).hasSize(1);
@@ -39,19 +41,24 @@ class FailedPathsTest {
         for (int i = 0; i < 11; i++) failures.add("/kept", 7, FailedPaths.WAITING, 0);
         assertThat(failures.all()).hasSize(2);
         assertThat(failures.add("/kept", 7, FailedPaths.WAITING, 0)).isTrue();
-        assertThat(failures.all()).as("gives up on a directory that never goes away").hasSize(1);
+        assertThat(failures.all())
+                .as("gives up on a directory that never goes away")
+                .hasSize(1);
     }
 
     @Test
     void failuresDoNotCountTowardsWaitLimit() {
         for (int i = 0; i < 20; i++) failures.add("/directory", 7, "the target is down", 0);
         failures.add("/directory", 7, FailedPaths.WAITING, 0);
-        assertThat(failures.all()).singleElement().satisfies(item -> assertThat(item.getAttempts()).isEqualTo(1));
+        assertThat(failures.all())
+                .singleElement()
+                .satisfies(item -> assertThat(item.getAttempts()).isEqualTo(1));
     }
 
     @Test
     void limitsTrackedPaths() {
-        for (int i = 0; i < FailedPaths.MAX_PATHS; i++) assertThat(failures.add("/" + i, 1, "lost", 0)).isTrue();
+        for (int i = 0; i < FailedPaths.MAX_PATHS; i++)
+            assertThat(failures.add("/" + i, 1, "lost", 0)).isTrue();
         assertThat(failures.add("/one more", 1, "lost", 0)).isFalse();
         assertThat(failures.add("/5", 1, "lost", 0)).as("already tracked path").isTrue();
         assertThat(failures.resolve("/5")).isTrue();

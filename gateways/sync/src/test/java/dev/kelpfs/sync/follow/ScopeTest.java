@@ -15,12 +15,17 @@ class ScopeTest {
     @Test
     void excludesPathsOutsideScope() {
         assertThat(scope.contains("/buckets/x/yes")).isTrue();
-        assertThat(scope.contains("/buckets/x/no")).as("the excluded directory itself").isTrue();
+        assertThat(scope.contains("/buckets/x/no"))
+                .as("the excluded directory itself")
+                .isTrue();
         assertThat(scope.contains("/buckets/x/no/file")).isFalse();
         assertThat(scope.contains("/bucketsx/file")).isFalse();
         assertThat(scope.contains("/buckets")).isFalse();
-        assertThat(scope.contains("/buckets/x/.uploads/1/part")).as("an incomplete upload").isFalse();
-        assertThat(new Scope("/", List.of(), "/buckets").contains("/topics/.system/log/2026-12-20")).isFalse();
+        assertThat(scope.contains("/buckets/x/.uploads/1/part"))
+                .as("an incomplete upload")
+                .isFalse();
+        assertThat(new Scope("/", List.of(), "/buckets").contains("/topics/.system/log/2026-12-20"))
+                .isFalse();
     }
 
     @Test
@@ -41,13 +46,20 @@ class ScopeTest {
     void mapsPathsToTargetDirectory() {
         assertThat(scope.pathBelow("/copy/", "/buckets/x/f")).isEqualTo("/copy/x/f");
         assertThat(scope.pathBelow("/", "/buckets/x/f")).isEqualTo("/x/f");
-        assertThat(new Scope("/", List.of(), "/buckets").pathBelow("/all", "/x/f")).isEqualTo("/all/x/f");
+        assertThat(new Scope("/", List.of(), "/buckets").pathBelow("/all", "/x/f"))
+                .isEqualTo("/all/x/f");
     }
 
     private Optional<Change> restricted(String from, String to) {
         Entry file = Entry.newBuilder().setName("f").build();
-        SubscribeMetadataResponse event = SubscribeMetadataResponse.newBuilder().setDirectory(from).setTsNs(1)
-                .setEventNotification(EventNotification.newBuilder().setOldEntry(file).setNewEntry(file).setNewParentPath(to)).build();
+        SubscribeMetadataResponse event = SubscribeMetadataResponse.newBuilder()
+                .setDirectory(from)
+                .setTsNs(1)
+                .setEventNotification(EventNotification.newBuilder()
+                        .setOldEntry(file)
+                        .setNewEntry(file)
+                        .setNewParentPath(to))
+                .build();
         return Change.of(event).flatMap(scope::restrict);
     }
 }

@@ -29,10 +29,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WebhookQueueTest {
-    private static final Entry FILE = Entry.newBuilder().setName("f")
+    private static final Entry FILE = Entry.newBuilder()
+            .setName("f")
             .setAttributes(FuseAttributes.newBuilder().setFileSize(5L << 32).setMtime(1_797_000_000))
             .addChunks(FileChunk.newBuilder().setFileId("3,01637037d6").setSize(9))
-            .putExtended("tag", ByteString.copyFromUtf8("a/b?")).build();
+            .putExtended("tag", ByteString.copyFromUtf8("a/b?"))
+            .build();
 
     private static final TextFileReader NO_FILES = file -> Optional.empty();
 
@@ -60,15 +62,24 @@ class WebhookQueueTest {
     private NotificationQueue queue(String name, String value) throws ConfigurationException {
         String address = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/hook";
         Map<String, String> settings = new HashMap<>(Map.of(
-                "WEED_NOTIFICATION_WEBHOOK_ENABLED", "true", "WEED_NOTIFICATION_WEBHOOK_ENDPOINT", address,
-                "WEED_NOTIFICATION_WEBHOOK_BEARER_TOKEN", "secret"));
+                "WEED_NOTIFICATION_WEBHOOK_ENABLED",
+                "true",
+                "WEED_NOTIFICATION_WEBHOOK_ENDPOINT",
+                address,
+                "WEED_NOTIFICATION_WEBHOOK_BEARER_TOKEN",
+                "secret"));
         settings.put("WEED_NOTIFICATION_WEBHOOK_" + name, value);
         return NotificationSettings.open(Configuration.of(settings)).getFirst();
     }
 
     private static Notification renamed() {
         return Notification.of(new Change(
-                7, Optional.of(new Located("/a/f", FILE)), Optional.of(new Located("/b/f", FILE)), List.of(42), true, false,
+                7,
+                Optional.of(new Located("/a/f", FILE)),
+                Optional.of(new Located("/b/f", FILE)),
+                List.of(42),
+                true,
+                false,
                 Optional.empty()));
     }
 
@@ -80,9 +91,10 @@ class WebhookQueueTest {
         }
         String entry = "{\"name\":\"f\",\"chunks\":[{\"file_id\":\"3,01637037d6\",\"size\":9}],"
                 + "\"attributes\":{\"file_size\":21474836480,\"mtime\":1797000000},\"extended\":{\"tag\":\"YS9iPw==\"}}";
-        assertThat(received.take()).isEqualTo("Bearer secret {\"key\":\"/a/f\",\"event_type\":\"rename\",\"message\":{"
-                + "\"old_entry\":" + entry + ",\"new_entry\":" + entry + ",\"new_parent_path\":\"/b\","
-                + "\"is_from_other_cluster\":true,\"signatures\":[42]}}");
+        assertThat(received.take())
+                .isEqualTo("Bearer secret {\"key\":\"/a/f\",\"event_type\":\"rename\",\"message\":{"
+                        + "\"old_entry\":" + entry + ",\"new_entry\":" + entry + ",\"new_parent_path\":\"/b\","
+                        + "\"is_from_other_cluster\":true,\"signatures\":[42]}}");
     }
 
     @Test
@@ -90,15 +102,22 @@ class WebhookQueueTest {
         try (NotificationQueue queue = queue("WORKERS", "2")) {
             NotificationTarget target = new NotificationTarget(queue);
             status = 413;
-            assertThatThrownBy(() -> queue.send(renamed())).isInstanceOfSatisfying(RejectedException.class,
-                    rejected -> assertThat(target.isOutage(rejected)).isFalse());
+            assertThatThrownBy(() -> queue.send(renamed()))
+                    .isInstanceOfSatisfying(
+                            RejectedException.class,
+                            rejected -> assertThat(target.isOutage(rejected)).isFalse());
             for (int each : List.of(401, 404, 429, 500, 503)) {
                 status = each;
-                assertThatThrownBy(() -> queue.send(renamed())).hasMessageContaining(String.valueOf(each))
-                        .isInstanceOfSatisfying(IOException.class, outage -> assertThat(target.isOutage(outage)).isTrue());
+                assertThatThrownBy(() -> queue.send(renamed()))
+                        .hasMessageContaining(String.valueOf(each))
+                        .isInstanceOfSatisfying(
+                                IOException.class,
+                                outage -> assertThat(target.isOutage(outage)).isTrue());
             }
             status = 301;
-            assertThatThrownBy(() -> queue.send(renamed())).hasMessageContaining("has moved").hasMessageNotContaining("/hook");
+            assertThatThrownBy(() -> queue.send(renamed()))
+                    .hasMessageContaining("has moved")
+                    .hasMessageNotContaining("/hook");
             receiver.stop(0);
             assertThatThrownBy(() -> queue.send(renamed())).hasMessageContaining("did not respond");
         }
@@ -107,7 +126,8 @@ class WebhookQueueTest {
     @Test
     void sendsGenericMessagesUnchanged() throws Exception {
         Map<String, String> settings = new HashMap<>(Map.of(
-                "WEED_NOTIFICATION_WEBHOOK_ENDPOINT", "http://127.0.0.1:" + receiver.getAddress().getPort() + "/hook"));
+                "WEED_NOTIFICATION_WEBHOOK_ENDPOINT",
+                "http://127.0.0.1:" + receiver.getAddress().getPort() + "/hook"));
         try (MessageQueue queue = NotificationSettings.openMessages("webhook", Configuration.of(settings), NO_FILES)) {
             queue.send("a", "{}");
             assertThat(received.take()).isEqualTo("null {}");
@@ -125,8 +145,10 @@ class WebhookQueueTest {
 
     @Test
     void omitsContentAndKeysFromLog() {
-        Entry encrypted = FILE.toBuilder().setContent(ByteString.copyFromUtf8("text"))
-                .setChunks(0, FILE.getChunks(0).toBuilder().setCipherKey(ByteString.copyFromUtf8("key"))).build();
+        Entry encrypted = FILE.toBuilder()
+                .setContent(ByteString.copyFromUtf8("text"))
+                .setChunks(0, FILE.getChunks(0).toBuilder().setCipherKey(ByteString.copyFromUtf8("key")))
+                .build();
         Notification change = Notification.of(
                 new Change(7, Optional.empty(), Optional.of(new Located("/a/f", encrypted)), List.of()));
         assertThat(change.json()).contains("\"cipher_key\"", "\"content\"");
@@ -148,7 +170,8 @@ class WebhookQueueTest {
             assertThat(queue.wants(renamed())).isFalse();
         }
         assertThatThrownBy(() -> queue("EVENT_TYPES", "move")).hasMessageContaining("create, update, delete or rename");
-        assertThatThrownBy(() -> queue("BEARER_TOKEN", "a secret\n")).hasMessageContaining("bearer_token")
+        assertThatThrownBy(() -> queue("BEARER_TOKEN", "a secret\n"))
+                .hasMessageContaining("bearer_token")
                 .hasMessageNotContaining("a secret");
         assertThatThrownBy(() -> queue("ENDPOINT", "example.com")).hasMessageContaining("endpoint must be a URL");
     }

@@ -121,7 +121,8 @@ public final class IfHeader {
 
     private static boolean allHold(Conditions list, State state) throws IOException {
         for (Condition each : list.all) {
-            boolean isTrue = each.isTag ? state.hasTag(list.resource, each.value) : state.hasLock(list.resource, each.value);
+            boolean isTrue =
+                    each.isTag ? state.hasTag(list.resource, each.value) : state.hasLock(list.resource, each.value);
             if (isTrue == each.isNegated) return false;
         }
         return true;

@@ -20,13 +20,15 @@ record LockDocument(boolean isShared, String owner) {
     static LockDocument parse(byte[] document) {
         DavElement root = DavElement.parse(document);
         boolean isShared = hasScope(root, "shared");
-        boolean isWrite = root.child("locktype").flatMap(type -> type.child("write")).isPresent();
+        boolean isWrite =
+                root.child("locktype").flatMap(type -> type.child("write")).isPresent();
         if (!root.name().isDav("lockinfo") || !isWrite || (!isShared && !hasScope(root, "exclusive"))) {
             throw new HttpException(400, "LOCK body must be a DAV:lockinfo for an exclusive or shared write lock");
         }
         String owner = root.child("owner").map(DavElement::content).orElse("");
         if (owner.length() <= MAX_OWNER_CHARACTERS) return new LockDocument(isShared, owner);
-        throw new HttpException(400, "lock owner must be at most " + MAX_OWNER_CHARACTERS + " characters, got " + owner.length());
+        throw new HttpException(
+                400, "lock owner must be at most " + MAX_OWNER_CHARACTERS + " characters, got " + owner.length());
     }
 
     private static boolean hasScope(DavElement root, String scope) {

@@ -46,13 +46,16 @@ public record Locks(List<Lock> all, long nowSeconds) {
 
     /** Returns whether a new lock of this kind would conflict with an existing one. */
     boolean conflicts(EntryPath path, boolean isDeep, boolean isShared) {
-        return all.stream().filter(lock -> lock.covers(path) || (isDeep && lock.isAtOrBelow(path)))
+        return all.stream()
+                .filter(lock -> lock.covers(path) || (isDeep && lock.isAtOrBelow(path)))
                 .anyMatch(lock -> !lock.isShared() || !isShared);
     }
 
     /** Returns the lock with this token, if it covers the path. */
     public Optional<Lock> find(String token, EntryPath path) {
-        return all.stream().filter(lock -> lock.token().equals(token) && lock.covers(path)).findFirst();
+        return all.stream()
+                .filter(lock -> lock.token().equals(token) && lock.covers(path))
+                .findFirst();
     }
 
     /**

@@ -55,9 +55,11 @@ public record StoredLocks(FileTree files, InstantSource clock) {
     private void change(FileTree.Changes changes, UnaryOperator<List<Lock>> change) throws IOException {
         Optional<Entry> file = changes.find(FILE);
         List<Lock> changed = change.apply(new ArrayList<>(of(file).all()));
-        if (changed.size() > MAX_LOCKS) throw new HttpException(INSUFFICIENT_STORAGE, "the limit of " + MAX_LOCKS + " locks has been reached");
+        if (changed.size() > MAX_LOCKS)
+            throw new HttpException(INSUFFICIENT_STORAGE, "the limit of " + MAX_LOCKS + " locks has been reached");
         long now = clock.instant().getEpochSecond();
-        Entry.Builder entry = file.orElseGet(Entry::getDefaultInstance).toBuilder().clearExtended();
+        Entry.Builder entry =
+                file.orElseGet(Entry::getDefaultInstance).toBuilder().clearExtended();
         entry.getAttributesBuilder().setFileMode(MODE).setMtime(now);
         if (file.isEmpty()) entry.getAttributesBuilder().setCrtime(now);
         changed.forEach(lock -> entry.putExtended(lock.token(), ByteString.copyFrom(lock.encode())));
@@ -70,7 +72,8 @@ public record StoredLocks(FileTree files, InstantSource clock) {
      * @param document the request body
      * @param newFile entry to create if the path does not exist
      */
-    public record LockRequest(EntryPath path, boolean isDeep, byte[] document, long seconds, Submitted submitted, Entry newFile) {}
+    public record LockRequest(
+            EntryPath path, boolean isDeep, byte[] document, long seconds, Submitted submitted, Entry newFile) {}
 
     /**
      * A granted lock.
@@ -91,15 +94,27 @@ public record StoredLocks(FileTree files, InstantSource clock) {
         return files.change(List.of(path, FILE), changes -> {
             boolean isNew = changes.find(path).isEmpty();
             long now = clock.instant().getEpochSecond();
-            Lock lock = new Lock(token, path, document.isShared(), request.isDeep, now + request.seconds, request.submitted.holder(), document.owner());
+            Lock lock = new Lock(
+                    token,
+                    path,
+                    document.isShared(),
+                    request.isDeep,
+                    now + request.seconds,
+                    request.submitted.holder(),
+                    document.owner());
             change(changes, all -> {
                 Locks locks = new Locks(all, now);
-                if (locks.conflicts(path, request.isDeep, document.isShared())) throw new HttpException(LOCKED, path + " is already locked");
+                if (locks.conflicts(path, request.isDeep, document.isShared()))
+                    throw new HttpException(LOCKED, path + " is already locked");
                 if (isNew) locks.requireUnlocked(path.parent(), request.submitted);
                 all.add(lock);
-                long held = all.stream().filter(each -> each.holder().equals(lock.holder())).count();
+                long held = all.stream()
+                        .filter(each -> each.holder().equals(lock.holder()))
+                        .count();
                 if (held <= MAX_LOCKS_PER_HOLDER) return all;
-                throw new HttpException(INSUFFICIENT_STORAGE, lock.holder() + " has reached the per-identity limit of " + MAX_LOCKS_PER_HOLDER + " locks");
+                throw new HttpException(
+                        INSUFFICIENT_STORAGE,
+                        lock.holder() + " has reached the per-identity limit of " + MAX_LOCKS_PER_HOLDER + " locks");
             });
             if (isNew) changes.put(path, request.newFile);
             return new Granted(lock, isNew);
@@ -112,7 +127,10 @@ public record StoredLocks(FileTree files, InstantSource clock) {
      * @throws HttpException 412 if no submitted token matches a lock on this path
      */
     public Lock refresh(EntryPath path, Submitted submitted, long seconds) throws IOException {
-        return replace(path, submitted, lock -> Optional.of(lock.until(clock.instant().getEpochSecond() + seconds)),
+        return replace(
+                path,
+                submitted,
+                lock -> Optional.of(lock.until(clock.instant().getEpochSecond() + seconds)),
                 new HttpException(412, "no token in the If header matches a lock on " + path));
     }
 
@@ -122,7 +140,11 @@ public record StoredLocks(FileTree files, InstantSource clock) {
      * @throws HttpException 409 if the path has no lock with this token, or another identity holds it
      */
     public void release(EntryPath path, Submitted submitted) throws IOException {
-        replace(path, submitted, lock -> Optional.empty(), new HttpException(409, path + " has no lock with this token"));
+        replace(
+                path,
+                submitted,
+                lock -> Optional.empty(),
+                new HttpException(409, path + " has no lock with this token"));
     }
 
     /**
@@ -130,11 +152,15 @@ public record StoredLocks(FileTree files, InstantSource clock) {
      *
      * @return the new lock, or the old one if it was removed
      */
-    private Lock replace(EntryPath path, Submitted submitted, Function<Lock, Optional<Lock>> change, HttpException missing) throws IOException {
+    private Lock replace(
+            EntryPath path, Submitted submitted, Function<Lock, Optional<Lock>> change, HttpException missing)
+            throws IOException {
         return files.change(List.of(FILE), changes -> {
             Lock[] result = new Lock[1];
             change(changes, all -> {
-                Lock old = all.stream().filter(lock -> lock.covers(path) && Locks.isUsable(lock, submitted)).findFirst()
+                Lock old = all.stream()
+                        .filter(lock -> lock.covers(path) && Locks.isUsable(lock, submitted))
+                        .findFirst()
                         .orElseThrow(() -> missing);
                 Optional<Lock> changed = change.apply(old);
                 result[0] = changed.orElse(old);
@@ -150,7 +176,11 @@ public record StoredLocks(FileTree files, InstantSource clock) {
     public void removeBelow(EntryPath path) throws IOException {
         if (read().all().stream().noneMatch(lock -> lock.isAtOrBelow(path))) return;
         files.change(List.of(FILE), changes -> {
-            change(changes, locks -> locks.stream().filter(lock -> !lock.isAtOrBelow(path)).toList());
+            change(
+                    changes,
+                    locks -> locks.stream()
+                            .filter(lock -> !lock.isAtOrBelow(path))
+                            .toList());
             return path;
         });
     }

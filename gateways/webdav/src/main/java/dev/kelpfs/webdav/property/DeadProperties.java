@@ -30,7 +30,8 @@ final class DeadProperties {
         entry.getExtendedMap().forEach((key, value) -> {
             int end = key.lastIndexOf('}');
             if (key.startsWith(PREFIX) && end > 0) {
-                found.put(new XmlName(key.substring(PREFIX.length(), end), key.substring(end + 1)), value.toStringUtf8());
+                found.put(
+                        new XmlName(key.substring(PREFIX.length(), end), key.substring(end + 1)), value.toStringUtf8());
             }
         });
         return found;
@@ -54,9 +55,12 @@ final class DeadProperties {
      * @throws HttpException 507 if the properties are too large
      */
     static void checkSize(Entry.Builder entry) {
-        int bytes = entry.getExtendedMap().entrySet().stream().filter(each -> each.getKey().startsWith(PREFIX))
-                .mapToInt(each -> each.getKey().length() + each.getValue().size()).sum();
+        int bytes = entry.getExtendedMap().entrySet().stream()
+                .filter(each -> each.getKey().startsWith(PREFIX))
+                .mapToInt(each -> each.getKey().length() + each.getValue().size())
+                .sum();
         if (bytes <= MAX_BYTES) return;
-        throw new HttpException(INSUFFICIENT_STORAGE, "file properties must be at most " + MAX_BYTES + " bytes, got " + bytes);
+        throw new HttpException(
+                INSUFFICIENT_STORAGE, "file properties must be at most " + MAX_BYTES + " bytes, got " + bytes);
     }
 }

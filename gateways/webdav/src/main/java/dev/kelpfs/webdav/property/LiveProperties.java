@@ -23,13 +23,26 @@ import java.util.stream.Stream;
  * <p>Source: RFC 4918, section 15; Windows sets a file's timestamp through a proprietary property.
  */
 public final class LiveProperties {
-    private static final String LOCK_KINDS = Stream.of("exclusive", "shared").map(scope -> "<D:lockentry><D:lockscope><D:" + scope
-            + "/></D:lockscope><D:locktype><D:write/></D:locktype></D:lockentry>").reduce("", String::concat);
-    static final List<XmlName> NAMES = Stream.of("resourcetype", "displayname", "getcontentlength", "getcontenttype", "getetag",
-            "getlastmodified", "creationdate", "supportedlock", "lockdiscovery").map(XmlName::dav).toList();
+    private static final String LOCK_KINDS = Stream.of("exclusive", "shared")
+            .map(scope -> "<D:lockentry><D:lockscope><D:" + scope
+                    + "/></D:lockscope><D:locktype><D:write/></D:locktype></D:lockentry>")
+            .reduce("", String::concat);
+    static final List<XmlName> NAMES = Stream.of(
+                    "resourcetype",
+                    "displayname",
+                    "getcontentlength",
+                    "getcontenttype",
+                    "getetag",
+                    "getlastmodified",
+                    "creationdate",
+                    "supportedlock",
+                    "lockdiscovery")
+            .map(XmlName::dav)
+            .toList();
     private static final XmlName WINDOWS_TIME = new XmlName("urn:schemas-microsoft-com:", "Win32LastModifiedTime");
     /** Set by ownCloud clients, in seconds since the epoch. */
     private static final XmlName SYNC_TIME = XmlName.dav("lastmodified");
+
     private static final long MAX_EPOCH_SECOND = 253_402_300_799L;
 
     private LiveProperties() {}
@@ -52,14 +65,22 @@ public final class LiveProperties {
             case "resourcetype" -> Optional.of(isDirectory ? "<D:collection/>" : "");
             case "displayname" -> Optional.of(XmlText.escape(source.path.name()));
             case "getlastmodified" -> Optional.of(date(source.entry));
-            case "creationdate" -> Optional.of(
-                    time(attributes.getCrtime() == 0 ? attributes.getMtime() : attributes.getCrtime()).toString());
+            case "creationdate" ->
+                Optional.of(time(attributes.getCrtime() == 0 ? attributes.getMtime() : attributes.getCrtime())
+                        .toString());
             case "supportedlock" -> Optional.of(LOCK_KINDS);
             case "lockdiscovery" -> Optional.of(source.locks.describe(source.path, source.address));
-            case "getcontentlength" -> isDirectory ? Optional.empty() : Optional.of(Long.toString(EntryContent.size(source.entry)));
+            case "getcontentlength" ->
+                isDirectory ? Optional.empty() : Optional.of(Long.toString(EntryContent.size(source.entry)));
             case "getetag" -> isDirectory ? Optional.empty() : Optional.of(XmlText.escape(source.tag));
-            case "getcontenttype" -> isDirectory ? Optional.empty() : Optional.of(XmlText.escape(attributes.getMime().isEmpty()
-                    ? TypesByExtension.ofName(source.path.name()).orElse("application/octet-stream") : attributes.getMime()));
+            case "getcontenttype" ->
+                isDirectory
+                        ? Optional.empty()
+                        : Optional.of(XmlText.escape(
+                                attributes.getMime().isEmpty()
+                                        ? TypesByExtension.ofName(source.path.name())
+                                                .orElse("application/octet-stream")
+                                        : attributes.getMime()));
             default -> throw new IllegalStateException("no value defined for live property " + name);
         };
     }
@@ -88,6 +109,8 @@ public final class LiveProperties {
 
     /** Returns whether clients are forbidden to set or remove the property. */
     static boolean isProtected(XmlName name) {
-        return name.equals(WINDOWS_TIME) || name.equals(SYNC_TIME) || (NAMES.contains(name) && !name.isDav("displayname"));
+        return name.equals(WINDOWS_TIME)
+                || name.equals(SYNC_TIME)
+                || (NAMES.contains(name) && !name.isDav("displayname"));
     }
 }

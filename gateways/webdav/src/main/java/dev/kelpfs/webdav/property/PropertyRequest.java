@@ -27,7 +27,8 @@ public record PropertyRequest(Optional<List<XmlName>> named, boolean onlyNames) 
     public static PropertyRequest parse(byte[] document) {
         if (document.length == 0) return new PropertyRequest(Optional.empty(), false);
         DavElement root = DavElement.parse(document);
-        if (!root.name().isDav("propfind")) throw new HttpException(400, "PROPFIND body must be a DAV:propfind, got " + root.name());
+        if (!root.name().isDav("propfind"))
+            throw new HttpException(400, "PROPFIND body must be a DAV:propfind, got " + root.name());
         Optional<DavElement> prop = root.child("prop");
         if (prop.isPresent()) return new PropertyRequest(Optional.of(names(prop.get())), false);
         if (root.child("propname").isPresent()) return new PropertyRequest(Optional.empty(), true);
@@ -38,9 +39,15 @@ public record PropertyRequest(Optional<List<XmlName>> named, boolean onlyNames) 
     /** Returns the requested names. Their total length is limited because the response repeats them for each entry. */
     private static List<XmlName> names(DavElement prop) {
         List<XmlName> names = prop.children().stream().map(DavElement::name).toList();
-        int characters = names.stream().mapToInt(name -> name.namespace().length() + name.local().length()).sum();
+        int characters = names.stream()
+                .mapToInt(name -> name.namespace().length() + name.local().length())
+                .sum();
         if (characters <= MAX_NAME_CHARACTERS) return names;
-        throw new HttpException(400, "property names in a DAV:propfind must total at most " + MAX_NAME_CHARACTERS + " characters including namespaces, got " + characters + "; request fewer properties or use allprop");
+        throw new HttpException(
+                400,
+                "property names in a DAV:propfind must total at most " + MAX_NAME_CHARACTERS
+                        + " characters including namespaces, got " + characters
+                        + "; request fewer properties or use allprop");
     }
 
     /** Writes the {@code response} element for one entry. */
@@ -55,14 +62,19 @@ public record PropertyRequest(Optional<List<XmlName>> named, boolean onlyNames) 
             if (element.isPresent()) found.append(onlyNames ? name.element("") : element.get());
             else if (named.isPresent()) missing.append(name.element(""));
         }
-        out.append("<D:response><D:href>").append(XmlText.escape(source.address().apply(source.path()))).append("</D:href>");
+        out.append("<D:response><D:href>")
+                .append(XmlText.escape(source.address().apply(source.path())))
+                .append("</D:href>");
         if (!found.isEmpty() || missing.isEmpty()) status(out, found, "200 OK");
         if (!missing.isEmpty()) status(out, missing, "404 Not Found");
         out.append("</D:response>\n");
     }
 
     static void status(StringBuilder out, CharSequence properties, String status) {
-        out.append("<D:propstat><D:prop>").append(properties).append("</D:prop><D:status>HTTP/1.1 ").append(status)
+        out.append("<D:propstat><D:prop>")
+                .append(properties)
+                .append("</D:prop><D:status>HTTP/1.1 ")
+                .append(status)
                 .append("</D:status></D:propstat>");
     }
 }

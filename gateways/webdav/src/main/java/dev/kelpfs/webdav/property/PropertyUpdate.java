@@ -15,7 +15,8 @@ public record PropertyUpdate(List<Change> changes) {
         /** Returns whether clients are forbidden to make this change. */
         boolean isRejected() {
             XmlName name = property.name();
-            return LiveProperties.isProtected(name) && (!isSet || LiveProperties.newTime(name, property.text()).isEmpty());
+            return LiveProperties.isProtected(name)
+                    && (!isSet || LiveProperties.newTime(name, property.text()).isEmpty());
         }
 
         void apply(Entry.Builder entry) {
@@ -23,7 +24,7 @@ public record PropertyUpdate(List<Change> changes) {
             Optional<Instant> time = isSet ? LiveProperties.newTime(name, property.text()) : Optional.empty();
             if (time.isPresent()) {
                 Instant modified = time.get();
-            entry.getAttributesBuilder().setMtime(modified.getEpochSecond()).setMtimeNs(modified.getNano());
+                entry.getAttributesBuilder().setMtime(modified.getEpochSecond()).setMtimeNs(modified.getNano());
             } else if (isSet) {
                 DeadProperties.set(entry, name, property.xml());
             } else {
@@ -39,12 +40,14 @@ public record PropertyUpdate(List<Change> changes) {
      */
     public static PropertyUpdate parse(byte[] document) {
         DavElement root = DavElement.parse(document);
-        if (!root.name().isDav("propertyupdate")) throw new HttpException(400, "PROPPATCH body must be a DAV:propertyupdate");
+        if (!root.name().isDav("propertyupdate"))
+            throw new HttpException(400, "PROPPATCH body must be a DAV:propertyupdate");
         List<Change> changes = new ArrayList<>();
         for (DavElement instruction : root.children()) {
             boolean isSet = instruction.name().isDav("set");
             if (!isSet && !instruction.name().isDav("remove")) continue;
-            instruction.child("prop").stream().flatMap(prop -> prop.children().stream())
+            instruction.child("prop").stream()
+                    .flatMap(prop -> prop.children().stream())
                     .forEach(property -> changes.add(new Change(property, isSet)));
         }
         return new PropertyUpdate(changes);
@@ -71,7 +74,9 @@ public record PropertyUpdate(List<Change> changes) {
     public void write(StringBuilder out) {
         StringBuilder done = new StringBuilder();
         StringBuilder rejected = new StringBuilder();
-        for (Change change : changes) (change.isRejected() ? rejected : done).append(change.property.name().element(""));
+        for (Change change : changes)
+            (change.isRejected() ? rejected : done)
+                    .append(change.property.name().element(""));
         if (!done.isEmpty()) PropertyRequest.status(out, done, rejected.isEmpty() ? "200 OK" : "424 Failed Dependency");
         if (!rejected.isEmpty()) PropertyRequest.status(out, rejected, "403 Forbidden");
     }

@@ -34,7 +34,8 @@ public record DavElement(Element element) {
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
             DocumentBuilder parser = factory.newDocumentBuilder();
             parser.setErrorHandler(null);
-            return new DavElement(parser.parse(new ByteArrayInputStream(document)).getDocumentElement());
+            return new DavElement(
+                    parser.parse(new ByteArrayInputStream(document)).getDocumentElement());
         } catch (SAXException malformed) {
             throw new HttpException(400, "invalid XML in request body: " + malformed.getMessage());
         } catch (IOException | ParserConfigurationException impossible) {
@@ -84,7 +85,11 @@ public record DavElement(Element element) {
     private static void write(Element element, StringBuilder out, int depth) {
         if (depth > MAX_DEPTH) throw new HttpException(400, "XML nesting exceeds the maximum depth of " + MAX_DEPTH);
         String namespace = element.getNamespaceURI() == null ? "" : element.getNamespaceURI();
-        out.append('<').append(element.getLocalName()).append(" xmlns=\"").append(XmlText.escape(namespace)).append('"');
+        out.append('<')
+                .append(element.getLocalName())
+                .append(" xmlns=\"")
+                .append(XmlText.escape(namespace))
+                .append('"');
         NamedNodeMap attributes = element.getAttributes();
         for (int i = 0; i < attributes.getLength(); i++) write((Attr) attributes.item(i), out, i);
         if (element.getFirstChild() == null) {
@@ -103,9 +108,18 @@ public record DavElement(Element element) {
         if (XMLConstants.XML_NS_URI.equals(namespace)) {
             out.append("xml:");
         } else if (namespace != null) {
-            out.append("xmlns:n").append(index).append("=\"").append(XmlText.escape(namespace)).append("\" n").append(index).append(':');
+            out.append("xmlns:n")
+                    .append(index)
+                    .append("=\"")
+                    .append(XmlText.escape(namespace))
+                    .append("\" n")
+                    .append(index)
+                    .append(':');
         }
-        out.append(attribute.getLocalName()).append("=\"").append(XmlText.escape(attribute.getValue())).append('"');
+        out.append(attribute.getLocalName())
+                .append("=\"")
+                .append(XmlText.escape(attribute.getValue()))
+                .append('"');
     }
 
     private static void writeChildren(Element element, StringBuilder out, int depth) {

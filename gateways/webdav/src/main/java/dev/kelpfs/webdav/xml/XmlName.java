@@ -26,7 +26,8 @@ public record XmlName(String namespace, String local) {
      */
     public String element(String content) {
         String start = "<" + local + " xmlns=\"" + XmlText.escape(namespace) + "\"";
-        if (namespace.equals(DAV)) return content.isEmpty() ? "<D:" + local + "/>" : "<D:" + local + ">" + content + "</D:" + local + ">";
+        if (namespace.equals(DAV))
+            return content.isEmpty() ? "<D:" + local + "/>" : "<D:" + local + ">" + content + "</D:" + local + ">";
         return content.isEmpty() ? start + "/>" : start + ">" + content + "</" + local + ">";
     }
 }

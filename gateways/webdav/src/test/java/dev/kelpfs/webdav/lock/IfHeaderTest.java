@@ -24,8 +24,15 @@ class IfHeaderTest {
     };
 
     @ParameterizedTest
-    @ValueSource(strings = {
-            "", "(<urn:a>)", "(<urn:a> [\"new\"])", "(<urn:b>) (Not <urn:b>)", "([\"old\"]) ([\"new\"])", "</other> (Not <urn:a>)"})
+    @ValueSource(
+            strings = {
+                "",
+                "(<urn:a>)",
+                "(<urn:a> [\"new\"])",
+                "(<urn:b>) (Not <urn:b>)",
+                "([\"old\"]) ([\"new\"])",
+                "</other> (Not <urn:a>)"
+            })
     void passesIfAnyListMatches(String header) throws IOException {
         assertThat(IfHeader.parse(header).holds(STATE)).isTrue();
     }
@@ -39,11 +46,14 @@ class IfHeaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"(", "()", "(<urn:a>", "urn:a", "(urn:a)", "(Not)", "<urn:a"})
     void rejectsMalformedHeader(String header) {
-        assertThatThrownBy(() -> IfHeader.parse(header)).isInstanceOf(HttpException.class).hasMessageContaining("RFC 4918");
+        assertThatThrownBy(() -> IfHeader.parse(header))
+                .isInstanceOf(HttpException.class)
+                .hasMessageContaining("RFC 4918");
     }
 
     @Test
     void collectsTokensFromAllLists() {
-        assertThat(IfHeader.parse("([\"old\"] <urn:a>) (Not <urn:b>)").tokens()).containsExactlyInAnyOrder("urn:a", "urn:b");
+        assertThat(IfHeader.parse("([\"old\"] <urn:a>) (Not <urn:b>)").tokens())
+                .containsExactlyInAnyOrder("urn:a", "urn:b");
     }
 }

@@ -9,8 +9,10 @@ import org.junit.jupiter.api.Test;
 
 class LockDocumentTest {
     private static LockDocument parse(String owner) {
-        return LockDocument.parse(("<lockinfo xmlns='DAV:'><lockscope><shared/></lockscope><locktype><write/></locktype><owner>" + owner
-                + "</owner></lockinfo>").getBytes(StandardCharsets.UTF_8));
+        return LockDocument.parse(
+                ("<lockinfo xmlns='DAV:'><lockscope><shared/></lockscope><locktype><write/></locktype><owner>" + owner
+                                + "</owner></lockinfo>")
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     /** All locks are stored in one entry that every request reads. */
@@ -18,6 +20,8 @@ class LockDocumentTest {
     void limitsOwnerLength() {
         assertThat(parse("anna").owner()).isEqualTo("anna");
         assertThat(parse("a".repeat(1000)).owner()).hasSize(1000);
-        assertThatThrownBy(() -> parse("a".repeat(1001))).isInstanceOf(HttpException.class).hasMessageContaining("at most 1000 characters");
+        assertThatThrownBy(() -> parse("a".repeat(1001)))
+                .isInstanceOf(HttpException.class)
+                .hasMessageContaining("at most 1000 characters");
     }
 }

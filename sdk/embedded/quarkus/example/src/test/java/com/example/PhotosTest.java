@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class PhotosTest {
-    @Inject Photos photos;
+    @Inject
+    Photos photos;
 
     @Test
     void aPhotoIsStoredAndReadBack() {

@@ -35,12 +35,15 @@ public final class CeilingServer implements AutoCloseable {
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         Class<? extends ServerChannel> type = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(loopThreads, io);
-        ServerBootstrap bootstrap = new ServerBootstrap().group(loops).channel(type).childHandler(new ChannelInitializer<>() {
-            @Override
-            protected void initChannel(Channel connection) {
-                connection.pipeline().addLast(new HttpServerCodec(), new CeilingHandler());
-            }
-        });
+        ServerBootstrap bootstrap = new ServerBootstrap()
+                .group(loops)
+                .channel(type)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel connection) {
+                        connection.pipeline().addLast(new HttpServerCodec(), new CeilingHandler());
+                    }
+                });
         return new CeilingServer(loops, bootstrap.bind(listen).sync().channel());
     }
 

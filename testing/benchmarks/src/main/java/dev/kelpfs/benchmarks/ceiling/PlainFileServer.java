@@ -54,10 +54,14 @@ public final class PlainFileServer {
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel connection) {
-                        connection.pipeline().addLast(new HttpServerCodec(), new ChunkedWriteHandler(), new Handler(file, copies));
+                        connection
+                                .pipeline()
+                                .addLast(new HttpServerCodec(), new ChunkedWriteHandler(), new Handler(file, copies));
                     }
                 })
-                .bind(new InetSocketAddress(args[0], Integer.parseInt(args[1]))).sync().channel();
+                .bind(new InetSocketAddress(args[0], Integer.parseInt(args[1])))
+                .sync()
+                .channel();
         System.out.println("plain server ready on " + channel.localAddress());
         channel.closeFuture().sync();
     }
@@ -79,9 +83,10 @@ public final class PlainFileServer {
             HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
             head.headers().set(HttpHeaderNames.CONTENT_LENGTH, file.length());
             context.write(head);
-            context.write(copies
-                    ? new ChunkedNioFile(FileChannel.open(file.toPath()), PIECE_BYTES)
-                    : new DefaultFileRegion(file, 0, file.length()));
+            context.write(
+                    copies
+                            ? new ChunkedNioFile(FileChannel.open(file.toPath()), PIECE_BYTES)
+                            : new DefaultFileRegion(file, 0, file.length()));
             context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
         }
 

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.kelpfs.benchmarks.harness.MarkdownTable;
 import dev.kelpfs.benchmarks.harness.Medians;
 import dev.kelpfs.benchmarks.harness.RoundsOptions;
+import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.LoadResult;
-import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.benchmarks.storage.FilledVolumes;
@@ -46,6 +46,7 @@ public final class ColdHarness {
 
     /** Number of files read from disk before measuring, to let JIT compilation finish. */
     private static final int WARMUP_FILES = 60_000;
+
     private static final int WARMUP_SECONDS = 4;
     private static final int WARMUP_PASSES = 12;
     private static final double MIN_RATIO = 1.8;
@@ -79,14 +80,19 @@ public final class ColdHarness {
         }
         harness.measure();
         System.out.println("\n" + harness.render());
-        System.exit(harness.results.values().stream().flatMap(List::stream).anyMatch(result -> result.failures() > 0) ? 1 : 0);
+        System.exit(
+                harness.results.values().stream().flatMap(List::stream).anyMatch(result -> result.failures() > 0)
+                        ? 1
+                        : 0);
     }
 
     private void measure() throws Exception {
         try (TestDirectory directory = TestDirectory.create("bench-cold")) {
             Path data = Files.createDirectories(directory.resolve("data"));
             List<FileId> stored = FilledVolumes.fill(data, VOLUMES, FILES, seed.bytes(FILE_BYTES), ticker);
-            LoadGenerator load = WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
+            LoadGenerator load = WrkLoad.find(directory.path())
+                    .<LoadGenerator>map(wrk -> wrk)
+                    .orElseGet(() -> new BuiltInLoad(ticker));
             for (int round = 0; round <= rounds; round++) {
                 System.out.println(round == 0 ? "warming up" : "round " + round + " of " + rounds);
                 Collections.shuffle(stored, new Random(seed.derive(round).value()));
@@ -108,11 +114,23 @@ public final class ColdHarness {
             TestDirectory directory, Path data, ColdServer.Reads reads, Path warmup, Path targets, LoadGenerator load)
             throws Exception {
         try (PortPair ports = PortPair.reserve();
-                ManagedProcess server = ManagedProcess.start(ProcessPlan.of("cold", directory.path(), List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(), "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow", "-XX:+UseParallelGC", "-Xmx512m", "-cp",
-                        System.getProperty("java.class.path"), ColdServer.class.getName(), reads.name(),
-                        Integer.toString(ports.http()), Integer.toString(ports.grpc()), data.toString())))) {
+                ManagedProcess server = ManagedProcess.start(ProcessPlan.of(
+                        "cold",
+                        directory.path(),
+                        List.of(
+                                Path.of(System.getProperty("java.home"), "bin", "java")
+                                        .toString(),
+                                "--enable-native-access=ALL-UNNAMED",
+                                "--sun-misc-unsafe-memory-access=allow",
+                                "-XX:+UseParallelGC",
+                                "-Xmx512m",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                ColdServer.class.getName(),
+                                reads.name(),
+                                Integer.toString(ports.http()),
+                                Integer.toString(ports.grpc()),
+                                data.toString())))) {
             server.awaitLine(READY, STARTUP_TIMEOUT);
             InetSocketAddress address = new InetSocketAddress(HOST, ports.http());
             for (int pass = 0; pass < WARMUP_PASSES; pass++) {
@@ -122,18 +140,24 @@ public final class ColdHarness {
             PageCache.drop(data, ".dat");
             return load.run(
                     new Workload(address, "GET", targets, Workload.Order.SEQUENTIAL, List.of(), new byte[0]),
-                    CONNECTIONS, Duration.ofSeconds(SECONDS));
+                    CONNECTIONS,
+                    Duration.ofSeconds(SECONDS));
         }
     }
 
     private String render() {
-        MarkdownTable table = new MarkdownTable("GET 4 KiB, uncached", "median", "vs. inline", "minimum", "p50 ms", "p99 ms", "");
+        MarkdownTable table =
+                new MarkdownTable("GET 4 KiB, uncached", "median", "vs. inline", "minimum", "p50 ms", "p99 ms", "");
         double inline = perSecond(ColdServer.Reads.INLINE);
         results.forEach((reads, all) -> {
             boolean isDefault = reads == ColdServer.Reads.AS_IT_IS;
             double ratio = perSecond(reads) / inline;
             long failed = all.stream().mapToLong(LoadResult::failures).sum();
-            table.row(isDefault ? "default" : "inline", text("%,.0f/s", perSecond(reads)), isDefault ? text("%.2f", ratio) : "", isDefault ? "1.8" : "",
+            table.row(
+                    isDefault ? "default" : "inline",
+                    text("%,.0f/s", perSecond(reads)),
+                    isDefault ? text("%.2f", ratio) : "",
+                    isDefault ? "1.8" : "",
                     text("%.2f", Medians.of(all, result -> result.p50Nanos() / 1e6)),
                     text("%.2f", Medians.of(all, result -> result.p99Nanos() / 1e6)),
                     failed > 0 ? failed + " FAILED" : isDefault && ratio < MIN_RATIO ? "MISSED" : "");

@@ -44,16 +44,21 @@ public final class ColdServer {
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         boolean inline = Reads.valueOf(args[0]) == Reads.INLINE;
-        VolumeServerConfig config = VolumeServerConfig.defaults(HOST, List.of(DataDirectorySettings.of(Path.of(args[3]))))
+        VolumeServerConfig config = VolumeServerConfig.defaults(
+                        HOST, List.of(DataDirectorySettings.of(Path.of(args[3]))))
                 .withMasters(List.of())
                 .withListeners(new Listeners(
                         HOST, Integer.parseInt(args[1]), Integer.parseInt(args[2]), HOST, OptionalInt.empty()));
         int cores = Runtime.getRuntime().availableProcessors();
         ServerEnvironment environment = new ServerEnvironment(
-                InstantSource.system(), Ticker.system(), new SecureRandom(),
+                InstantSource.system(),
+                Ticker.system(),
+                new SecureRandom(),
                 new ForwardingDisk(RealDisk.create(), file -> inline ? new InlineFile(file) : new ForwardingFile(file)),
                 HttpRuntime.start(cores, InstantSource.system(), Ticker.system()),
-                RpcRuntime.start(1, Executors.newVirtualThreadPerTaskExecutor()), new PrometheusRegistry(), reason -> System.exit(1));
+                RpcRuntime.start(1, Executors.newVirtualThreadPerTaskExecutor()),
+                new PrometheusRegistry(),
+                reason -> System.exit(1));
         try (Server server = VolumeServer.start(config, environment)) {
             System.out.println("cold server ready on " + server.address().http());
             Thread.currentThread().join();

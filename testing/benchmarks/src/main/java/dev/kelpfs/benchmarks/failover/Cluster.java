@@ -32,9 +32,11 @@ final class Cluster implements AutoCloseable {
     static final int SERVERS = 3;
     /** Generous, because a million volumes can take minutes. */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     /** Exit codes of processes that were stopped deliberately. */
     private static final Set<Integer> EXPECTED_EXIT_CODES = Set.of(0, 128 + 9, 128 + 15);
+
     private static final Pattern NODE = Pattern.compile("localhost:[0-9]+\"");
 
     private final Deployment deployment;
@@ -74,19 +76,32 @@ final class Cluster implements AutoCloseable {
     }
 
     List<ServerAddress> masters() {
-        return masterPorts.stream().map(ports -> ServerAddress.parse("localhost:" + ports.http())).toList();
+        return masterPorts.stream()
+                .map(ports -> ServerAddress.parse("localhost:" + ports.http()))
+                .toList();
     }
 
     /** Starts all stopped processes without waiting for them. */
     void startAll() {
         for (int i = 0; i < SERVERS; i++) {
             if (deployment == Deployment.THREE) {
-                start("server" + i, "server", "-master.ip=localhost", "-master.port=" + masterPorts.get(i).http(), "-dir=./" + i,
-                        "-volume.port=" + volumePorts.get(i).http(), "-master.peers=" + peers(), "-volume.preStopSeconds=0");
+                start(
+                        "server" + i,
+                        "server",
+                        "-master.ip=localhost",
+                        "-master.port=" + masterPorts.get(i).http(),
+                        "-dir=./" + i,
+                        "-volume.port=" + volumePorts.get(i).http(),
+                        "-master.peers=" + peers(),
+                        "-volume.preStopSeconds=0");
             } else {
                 startMaster(i);
-                List<String> volume = new ArrayList<>(List.of("-ip=localhost", "-dir=./" + i,
-                        "-port=" + volumePorts.get(i).http(), "-mserver=" + peers(), "-preStopSeconds=0"));
+                List<String> volume = new ArrayList<>(List.of(
+                        "-ip=localhost",
+                        "-dir=./" + i,
+                        "-port=" + volumePorts.get(i).http(),
+                        "-mserver=" + peers(),
+                        "-preStopSeconds=0"));
                 if (maxVolumes > 0) volume.add("-max=" + maxVolumes);
                 start("volume" + i, "volume", volume.toArray(new String[0]));
             }
@@ -99,7 +114,12 @@ final class Cluster implements AutoCloseable {
     }
 
     private void startMaster(int index) {
-        start("master" + index, "master", "-ip=localhost", "-port=" + masterPorts.get(index).http(), "-mdir=./" + index,
+        start(
+                "master" + index,
+                "master",
+                "-ip=localhost",
+                "-port=" + masterPorts.get(index).http(),
+                "-mdir=./" + index,
                 "-peers=" + peers());
     }
 
@@ -127,7 +147,8 @@ final class Cluster implements AutoCloseable {
     void await(String what, Ticker ticker, Condition condition) throws InterruptedException {
         long startNanos = ticker.nanos();
         while (!condition.holds()) {
-            if (ticker.since(startNanos).compareTo(TIMEOUT) > 0) throw new AssertionError("timed out after " + TIMEOUT + " waiting until: " + what);
+            if (ticker.since(startNanos).compareTo(TIMEOUT) > 0)
+                throw new AssertionError("timed out after " + TIMEOUT + " waiting until: " + what);
             requireNoneFailed(what);
             Thread.sleep(POLL_INTERVAL);
         }
@@ -138,13 +159,15 @@ final class Cluster implements AutoCloseable {
             if (each.getValue().isAlive()) continue;
             int code = each.getValue().awaitExit(Await.MAX_TIMEOUT);
             if (EXPECTED_EXIT_CODES.contains(code)) continue;
-            throw new AssertionError(each.getKey() + " exited unexpectedly with code " + code + " while waiting until: " + what + "\n" + each.getValue().log().tail());
+            throw new AssertionError(each.getKey() + " exited unexpectedly with code " + code + " while waiting until: "
+                    + what + "\n" + each.getValue().log().tail());
         }
     }
 
     /** Waits until a master accepts connections. Uses little CPU, so as not to slow down its startup. */
     void awaitOpen(int index) throws InterruptedException {
-        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), masterPorts.get(index).http());
+        InetSocketAddress address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), masterPorts.get(index).http());
         Await.until("the port of " + master(index) + " is open", Await.MAX_TIMEOUT, () -> {
             requireNoneFailed("the port is open");
             try (Socket socket = new Socket()) {
@@ -195,8 +218,10 @@ final class Cluster implements AutoCloseable {
     private void start(String name, String command, String... arguments) {
         ManagedProcess before = processes.get(name);
         if (before != null && before.isAlive()) return;
-        processes.put(name, ManagedProcess.start(ProcessPlan.of(name, directory.path(), List.of(weed.toString(), command))
-                .withArguments(arguments)));
+        processes.put(
+                name,
+                ManagedProcess.start(ProcessPlan.of(name, directory.path(), List.of(weed.toString(), command))
+                        .withArguments(arguments)));
     }
 
     @Override

@@ -45,14 +45,26 @@ final class Curl {
     boolean write(String master) throws InterruptedException {
         Optional<String> location = assign(master, "");
         return location.isPresent()
-                && run("-m", "2", "-o", "/dev/null", "-w", "%{http_code}", "-F", "file=@" + file, "http://" + location.get()).equals("201");
+                && run(
+                                "-m",
+                                "2",
+                                "-o",
+                                "/dev/null",
+                                "-w",
+                                "%{http_code}",
+                                "-F",
+                                "file=@" + file,
+                                "http://" + location.get())
+                        .equals("201");
     }
 
     private static String run(String... arguments) throws InterruptedException {
         List<String> command = new ArrayList<>(List.of("curl", "-s"));
         command.addAll(List.of(arguments));
         try {
-            Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            Process process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             process.waitFor();
             return output;

@@ -73,9 +73,18 @@ public final class FailoverHarness {
             machineSpeed.measure();
             fresh.measure(deployment);
         }
-        row(deployment.label + ", empty directories, time to first id", fresh.plainMillis(), START_MILLIS, START_MILLIS, 0);
-        row(deployment.label + ", empty directories, time to first id with replication 001",
-                fresh.replicatedMillis(), START_MILLIS, START_MILLIS, fresh.failures());
+        row(
+                deployment.label + ", empty directories, time to first id",
+                fresh.plainMillis(),
+                START_MILLIS,
+                START_MILLIS,
+                0);
+        row(
+                deployment.label + ", empty directories, time to first id with replication 001",
+                fresh.replicatedMillis(),
+                START_MILLIS,
+                START_MILLIS,
+                fresh.failures());
         if (options.rounds() == 0) return;
         try (TestDirectory directory = TestDirectory.create("bench-failover");
                 Cluster cluster = new Cluster(deployment, options.weed(), directory, client, 0);
@@ -84,9 +93,25 @@ public final class FailoverHarness {
                 machineSpeed.measure();
                 LeaderFailovers.Results results = deaths.measure(death, options.rounds(), deployment.label);
                 String label = deployment.label + ", leader " + death.label;
-                row(label + ", time to next write (curl)", results.curlMillis(), death.medianMillis, death.maxMillis, 0);
-                row(label + ", time to next write (Kelp client)", results.clientMillis(), death.medianMillis, death.maxMillis, 0);
-                table.row(label + ", lookups on a surviving master", Long.toString(results.lookups()), "", "", "", "0 failed",
+                row(
+                        label + ", time to next write (curl)",
+                        results.curlMillis(),
+                        death.medianMillis,
+                        death.maxMillis,
+                        0);
+                row(
+                        label + ", time to next write (Kelp client)",
+                        results.clientMillis(),
+                        death.medianMillis,
+                        death.maxMillis,
+                        0);
+                table.row(
+                        label + ", lookups on a surviving master",
+                        Long.toString(results.lookups()),
+                        "",
+                        "",
+                        "",
+                        "0 failed",
                         results.failedLookups() == 0 ? "0 failed" : results.failedLookups() + " FAILED");
                 failed |= results.failedLookups() > 0;
             }
@@ -98,14 +123,26 @@ public final class FailoverHarness {
                 LargeCluster cluster = LargeCluster.start(
                         options.weed(), directory, client, ticker, options.servers(), options.volumes())) {
             String label = cluster.describe() + ", ";
-            if (options.measures("leader")) outages(label + "leader killed", 500, 1_000, options.rounds(), cluster::killLeader);
+            if (options.measures("leader"))
+                outages(label + "leader killed", 500, 1_000, options.rounds(), cluster::killLeader);
             int few = Math.min(options.rounds(), FEW_ROUNDS);
-            if (options.measures("rack")) outages(label + "rack of " + cluster.rack() + " killed", 1_000, 2_000, few, cluster::killRack);
+            if (options.measures("rack"))
+                outages(label + "rack of " + cluster.rack() + " killed", 1_000, 2_000, few, cluster::killRack);
             if (options.measures("reconnect")) {
-                outages(label + "all servers killed and restarted", CONVERGENCE_MILLIS, CONVERGENCE_MILLIS, few, cluster::reconnectAll);
+                outages(
+                        label + "all servers killed and restarted",
+                        CONVERGENCE_MILLIS,
+                        CONVERGENCE_MILLIS,
+                        few,
+                        cluster::reconnectAll);
             }
             if (options.measures("restart")) {
-                outages(label + "all servers and masters killed and restarted", CONVERGENCE_MILLIS, CONVERGENCE_MILLIS, few, cluster::restartAll);
+                outages(
+                        label + "all servers and masters killed and restarted",
+                        CONVERGENCE_MILLIS,
+                        CONVERGENCE_MILLIS,
+                        few,
+                        cluster::restartAll);
             }
             if (options.measures("idle")) {
                 metric(label + "leader CPU when idle", 100 * cluster.idleShare(), "% of a core", 5);
@@ -114,7 +151,8 @@ public final class FailoverHarness {
         }
     }
 
-    private void outages(String label, long medianLimit, long maxLimit, int rounds, Callable<LargeCluster.Outage> failure)
+    private void outages(
+            String label, long medianLimit, long maxLimit, int rounds, Callable<LargeCluster.Outage> failure)
             throws Exception {
         List<LargeCluster.Outage> outages = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {
@@ -123,32 +161,64 @@ public final class FailoverHarness {
             outages.add(outage);
             System.out.println(label + ", round " + round + " of " + rounds + ": " + outage);
         }
-        row(label + ", time to next write (Kelp client)",
-                outages.stream().map(LargeCluster.Outage::writeMillis).toList(), medianLimit, maxLimit, 0);
-        row(label + ", time until the leader's topology converges",
-                outages.stream().map(LargeCluster.Outage::convergenceMillis).toList(), CONVERGENCE_MILLIS, CONVERGENCE_MILLIS, 0);
-        row(label + ", leader CPU time until convergence",
-                outages.stream().map(LargeCluster.Outage::cpuMillis).toList(), CONVERGENCE_MILLIS, CONVERGENCE_MILLIS, 0);
-        metric(label + ", peak leader memory",
-                outages.stream().mapToLong(LargeCluster.Outage::residentBytes).max().orElse(0) / 1e6, "MB", Double.MAX_VALUE);
+        row(
+                label + ", time to next write (Kelp client)",
+                outages.stream().map(LargeCluster.Outage::writeMillis).toList(),
+                medianLimit,
+                maxLimit,
+                0);
+        row(
+                label + ", time until the leader's topology converges",
+                outages.stream().map(LargeCluster.Outage::convergenceMillis).toList(),
+                CONVERGENCE_MILLIS,
+                CONVERGENCE_MILLIS,
+                0);
+        row(
+                label + ", leader CPU time until convergence",
+                outages.stream().map(LargeCluster.Outage::cpuMillis).toList(),
+                CONVERGENCE_MILLIS,
+                CONVERGENCE_MILLIS,
+                0);
+        metric(
+                label + ", peak leader memory",
+                outages.stream()
+                                .mapToLong(LargeCluster.Outage::residentBytes)
+                                .max()
+                                .orElse(0)
+                        / 1e6,
+                "MB",
+                Double.MAX_VALUE);
         long lookups = outages.stream().mapToLong(LargeCluster.Outage::lookups).sum();
-        long lost = outages.stream().mapToLong(LargeCluster.Outage::failedLookups).sum();
+        long lost =
+                outages.stream().mapToLong(LargeCluster.Outage::failedLookups).sum();
         failed |= lost > 0;
         if (lookups > 0) {
-            table.row(label + ", lookups during the outage", Long.toString(lookups), "", "", "", "0 failed",
+            table.row(
+                    label + ", lookups during the outage",
+                    Long.toString(lookups),
+                    "",
+                    "",
+                    "",
+                    "0 failed",
                     lost == 0 ? "0 failed" : lost + " FAILED");
         }
     }
 
     private void metric(String label, double value, String unit, double limit) {
-        table.row(label, "1", "", String.format(Locale.ROOT, "%.1f %s", value, unit), "",
-                limit == Double.MAX_VALUE ? "" : String.format(Locale.ROOT, "%.0f", limit), value > limit ? "MISSED" : "");
+        table.row(
+                label,
+                "1",
+                "",
+                String.format(Locale.ROOT, "%.1f %s", value, unit),
+                "",
+                limit == Double.MAX_VALUE ? "" : String.format(Locale.ROOT, "%.0f", limit),
+                value > limit ? "MISSED" : "");
     }
 
     private void restart() throws Exception {
         System.out.println("six processes: restart with " + options.volumes() + " volumes");
-        ManyVolumes.Results results =
-                ManyVolumes.measure(options.weed(), client, ticker, machineSpeed, options.volumes(), options.restarts());
+        ManyVolumes.Results results = ManyVolumes.measure(
+                options.weed(), client, ticker, machineSpeed, options.volumes(), options.restarts());
         String label = "six processes, all killed and restarted with " + options.volumes() + " volumes, time ";
         row(label + "to next write", results.writeMillis(), START_MILLIS, START_MILLIS, 0);
         row(label + "until every master finds all volumes", results.foundMillis(), START_MILLIS, START_MILLIS, 0);
@@ -157,10 +227,13 @@ public final class FailoverHarness {
     private void row(String label, List<Long> millis, long medianLimit, long maxLimit, int failures) {
         failed |= failures > 0;
         if (millis.isEmpty()) return;
-        double[] sorted = millis.stream().mapToDouble(Long::doubleValue).sorted().toArray();
+        double[] sorted =
+                millis.stream().mapToDouble(Long::doubleValue).sorted().toArray();
         double median = Medians.of(millis, Long::doubleValue);
         double max = sorted[sorted.length - 1];
-        String limit = medianLimit == maxLimit ? text((double) maxLimit) : text((double) medianLimit) + ", max " + text((double) maxLimit);
+        String limit = medianLimit == maxLimit
+                ? text((double) maxLimit)
+                : text((double) medianLimit) + ", max " + text((double) maxLimit);
         String remark = failures > 0 ? failures + " FAILED" : median > medianLimit || max > maxLimit ? "MISSED" : "";
         table.row(label, Integer.toString(millis.size()), text(sorted[0]), text(median), text(max), limit, remark);
     }

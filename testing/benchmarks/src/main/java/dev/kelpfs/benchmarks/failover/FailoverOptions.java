@@ -17,9 +17,17 @@ import java.util.List;
  * @param only large-cluster scenarios to run; empty for all
  */
 record FailoverOptions(
-        Path weed, int rounds, int fresh, int volumes, int restarts, List<Deployment> deployments, int servers, List<String> only) {
-    static final String USAGE = "usage: bench failover [-rounds=30] [-fresh=3] [-volumes=1000] [-restarts=3] [-form=three|six|both]\n"
-            + "       bench failover -servers=1000 -volumes=1000000 [-rounds=30] [-only=leader,rack,reconnect,restart,idle]";
+        Path weed,
+        int rounds,
+        int fresh,
+        int volumes,
+        int restarts,
+        List<Deployment> deployments,
+        int servers,
+        List<String> only) {
+    static final String USAGE =
+            "usage: bench failover [-rounds=30] [-fresh=3] [-volumes=1000] [-restarts=3] [-form=three|six|both]\n"
+                    + "       bench failover -servers=1000 -volumes=1000000 [-rounds=30] [-only=leader,rack,reconnect,restart,idle]";
     private static final List<String> PARTS = List.of("leader", "rack", "reconnect", "restart", "idle");
 
     private static final int MAX_SERVERS = 10_000;
@@ -28,17 +36,22 @@ record FailoverOptions(
 
     FailoverOptions {
         only = List.copyOf(only);
-        if (!PARTS.containsAll(only)) throw new IllegalArgumentException("-only must be a subset of " + PARTS + ", got " + only);
-        if (rounds < 0 || rounds > 1_000) throw new IllegalArgumentException("-rounds must be between 0 and 1000, got " + rounds);
-        if (fresh < 0 || fresh > 100) throw new IllegalArgumentException("-fresh must be between 0 and 100, got " + fresh);
+        if (!PARTS.containsAll(only))
+            throw new IllegalArgumentException("-only must be a subset of " + PARTS + ", got " + only);
+        if (rounds < 0 || rounds > 1_000)
+            throw new IllegalArgumentException("-rounds must be between 0 and 1000, got " + rounds);
+        if (fresh < 0 || fresh > 100)
+            throw new IllegalArgumentException("-fresh must be between 0 and 100, got " + fresh);
         if (servers < 0 || servers > MAX_SERVERS) {
             throw new IllegalArgumentException("-servers must be between 0 and " + MAX_SERVERS + ", got " + servers);
         }
         int maxVolumes = servers == 0 ? MAX_VOLUMES : MAX_SIMULATED_VOLUMES;
         if (volumes < servers || volumes > maxVolumes) {
-            throw new IllegalArgumentException("-volumes must be between " + servers + " and " + maxVolumes + ", got " + volumes);
+            throw new IllegalArgumentException(
+                    "-volumes must be between " + servers + " and " + maxVolumes + ", got " + volumes);
         }
-        if (restarts < 1 || restarts > 100) throw new IllegalArgumentException("-restarts must be between 1 and 100, got " + restarts);
+        if (restarts < 1 || restarts > 100)
+            throw new IllegalArgumentException("-restarts must be between 1 and 100, got " + restarts);
     }
 
     boolean measures(String part) {
@@ -74,7 +87,8 @@ record FailoverOptions(
                 default -> throw invalidArgument(argument);
             }
         }
-        return new FailoverOptions(weed.toAbsolutePath().normalize(), rounds, fresh, volumes, restarts, deployments, servers, only);
+        return new FailoverOptions(
+                weed.toAbsolutePath().normalize(), rounds, fresh, volumes, restarts, deployments, servers, only);
     }
 
     private static List<Deployment> deployments(String argument, String text) {

@@ -64,8 +64,11 @@ final class FreshClusters {
     }
 
     /** Returns the elapsed milliseconds, or -1 if the single request did not get an id. */
-    private long firstId(Cluster cluster, Curl curl, int master, String query, long startNanos) throws InterruptedException {
+    private long firstId(Cluster cluster, Curl curl, int master, String query, long startNanos)
+            throws InterruptedException {
         cluster.awaitOpen(master);
-        return curl.assign(cluster.master(master), query).isPresent() ? ticker.since(startNanos).toMillis() : -1;
+        return curl.assign(cluster.master(master), query).isPresent()
+                ? ticker.since(startNanos).toMillis()
+                : -1;
     }
 }

@@ -25,6 +25,7 @@ final class LargeCluster implements AutoCloseable {
     private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
     /** Additional settle time per volume: follower masters prepare to take over, and one of them has just restarted. */
     private static final Duration SETTLE_TIME_PER_VOLUME = Duration.ofNanos(25_000);
+
     private static final Duration IDLE = Duration.ofSeconds(20);
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +[0-9]+ +([0-9]+)");
 
@@ -46,7 +47,13 @@ final class LargeCluster implements AutoCloseable {
      * @param residentBytes the leader's peak resident memory
      * @param lookups number of lookups of an unaffected volume on a surviving master
      */
-    record Outage(long writeMillis, long convergenceMillis, long cpuMillis, long residentBytes, long lookups, long failedLookups) {}
+    record Outage(
+            long writeMillis,
+            long convergenceMillis,
+            long cpuMillis,
+            long residentBytes,
+            long lookups,
+            long failedLookups) {}
 
     private LargeCluster(Cluster cluster, TextClient http, Ticker ticker, int servers, int volumes)
             throws IOException, InterruptedException {
@@ -61,7 +68,8 @@ final class LargeCluster implements AutoCloseable {
     }
 
     /** Starts the cluster and blocks until every master knows all volumes. */
-    static LargeCluster start(Path weed, TestDirectory directory, TextClient http, Ticker ticker, int servers, int volumes)
+    static LargeCluster start(
+            Path weed, TestDirectory directory, TextClient http, Ticker ticker, int servers, int volumes)
             throws IOException, InterruptedException {
         Cluster masters = new Cluster(Deployment.SIX, weed, directory, http, 0);
         LargeCluster cluster;
@@ -75,7 +83,9 @@ final class LargeCluster implements AutoCloseable {
         try {
             long startNanos = ticker.nanos();
             cluster.awaitConverged();
-            System.out.printf("%s registered after %.1f s%n", cluster.describe(), ticker.since(startNanos).toMillis() / 1000.0);
+            System.out.printf(
+                    "%s registered after %.1f s%n",
+                    cluster.describe(), ticker.since(startNanos).toMillis() / 1000.0);
         } catch (Throwable failed) {
             cluster.close();
             throw failed;
@@ -99,8 +109,14 @@ final class LargeCluster implements AutoCloseable {
 
     /** Waits until all servers are connected to the current leader. */
     private int awaitConnected() throws InterruptedException {
-        await("all servers are connected to one master", () -> cluster.masters().stream().anyMatch(this::hasAll));
-        return cluster.masters().indexOf(cluster.masters().stream().filter(this::hasAll).findFirst().orElseThrow());
+        await(
+                "all servers are connected to one master",
+                () -> cluster.masters().stream().anyMatch(this::hasAll));
+        return cluster.masters()
+                .indexOf(cluster.masters().stream()
+                        .filter(this::hasAll)
+                        .findFirst()
+                        .orElseThrow());
     }
 
     private boolean hasAll(ServerAddress master) {
@@ -109,7 +125,8 @@ final class LargeCluster implements AutoCloseable {
 
     private boolean isFound(int master, int volume) {
         try {
-            return http.text(cluster.master(master) + "/dir/lookup?volumeId=" + volume).contains("\"url\"");
+            return http.text(cluster.master(master) + "/dir/lookup?volumeId=" + volume)
+                    .contains("\"url\"");
         } catch (IOException notYet) {
             return false;
         } catch (InterruptedException stopping) {
@@ -149,7 +166,9 @@ final class LargeCluster implements AutoCloseable {
         long startNanos = ticker.nanos();
         simulated.killRack();
         long writeMillis = awaitWrite(startNanos);
-        await("the rack's volumes are gone", () -> !isFound(leader, 1) && !isFound(leader, simulated.lastVolumeOfFirstRack()));
+        await(
+                "the rack's volumes are gone",
+                () -> !isFound(leader, 1) && !isFound(leader, simulated.lastVolumeOfFirstRack()));
         Outage outage = outage(startNanos, writeMillis, leader, before, probe);
         simulated.startRack();
         return outage;
@@ -212,8 +231,13 @@ final class LargeCluster implements AutoCloseable {
         long cpuMillis = cpuMillis(leader) - cpuBefore;
         long residentBytes = cluster.masterProcess(leader).status().peakResidentBytes();
         if (probe != null) probe.stop();
-        return new Outage(writeMillis, convergenceMillis, cpuMillis, residentBytes,
-                probe == null ? 0 : probe.sent(), probe == null ? 0 : probe.failed());
+        return new Outage(
+                writeMillis,
+                convergenceMillis,
+                cpuMillis,
+                residentBytes,
+                probe == null ? 0 : probe.sent(),
+                probe == null ? 0 : probe.failed());
     }
 
     private long cpuMillis(int master) throws IOException {
@@ -237,12 +261,16 @@ final class LargeCluster implements AutoCloseable {
     /** Returns the total size of the process's live objects, in bytes. */
     private static long liveBytes(ManagedProcess process) throws IOException, InterruptedException {
         List<String> command = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), Long.toString(process.pid()), "GC.class_histogram");
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                Long.toString(process.pid()),
+                "GC.class_histogram");
         Process probe = new ProcessBuilder(command).redirectErrorStream(true).start();
         String text = new String(probe.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         probe.waitFor();
         Matcher total = TOTAL.matcher(text);
-        if (!total.find()) throw new IOException(String.join(" ", command) + " printed " + text.lines().findFirst().orElse("nothing"));
+        if (!total.find())
+            throw new IOException(String.join(" ", command) + " printed "
+                    + text.lines().findFirst().orElse("nothing"));
         return Long.parseLong(total.group(1));
     }
 

@@ -77,8 +77,16 @@ final class LeaderFailovers implements AutoCloseable {
             probe.stop();
             lookups += probe.sent();
             failedLookups += probe.failed();
-            System.out.printf("%s: leader %s, round %d of %d: curl %d ms, client %d ms, %d lookups, %d failed%n", label, failure.label,
-                    round, rounds, curlMillis.getLast(), clientMillis.getLast(), probe.sent(), probe.failed());
+            System.out.printf(
+                    "%s: leader %s, round %d of %d: curl %d ms, client %d ms, %d lookups, %d failed%n",
+                    label,
+                    failure.label,
+                    round,
+                    rounds,
+                    curlMillis.getLast(),
+                    clientMillis.getLast(),
+                    probe.sent(),
+                    probe.failed());
         }
         return new Results(curlMillis, clientMillis, lookups, failedLookups);
     }

@@ -52,7 +52,8 @@ final class Lookups {
         try {
             HttpResponse<String> response = client.get(url, TIMEOUT);
             boolean found = response.statusCode() == 200 && response.body().contains(expected);
-            if (!found) System.out.println("lookup " + url + " returned " + response.statusCode() + " " + response.body());
+            if (!found)
+                System.out.println("lookup " + url + " returned " + response.statusCode() + " " + response.body());
             return found;
         } catch (IOException failure) {
             System.out.println("lookup " + url + " failed: " + failure);

@@ -31,7 +31,8 @@ final class ManyVolumes {
     /** Per-restart times until the next write succeeds, and until every master finds every volume. */
     record Results(List<Long> writeMillis, List<Long> foundMillis) {}
 
-    static Results measure(Path weed, TextClient client, Ticker ticker, MachineSpeed machineSpeed, int volumes, int restarts)
+    static Results measure(
+            Path weed, TextClient client, Ticker ticker, MachineSpeed machineSpeed, int volumes, int restarts)
             throws Exception {
         int maxVolumes = volumes / Cluster.SERVERS + BATCH;
         try (TestDirectory directory = TestDirectory.create("bench-volumes");
@@ -65,7 +66,8 @@ final class ManyVolumes {
         String master = cluster.master(cluster.awaitLeader());
         Set<String> ids = new HashSet<>();
         for (int attempt = 0; ids.size() < volumes; attempt++) {
-            if (attempt > volumes / BATCH * 2 + 2) throw new IllegalStateException("the cluster has only " + ids.size() + " volumes");
+            if (attempt > volumes / BATCH * 2 + 2)
+                throw new IllegalStateException("the cluster has only " + ids.size() + " volumes");
             int count = Math.min(BATCH, volumes - ids.size());
             client.text(master + "/vol/grow?count=" + count + "&collection=c" + attempt);
             Matcher found = VOLUME.matcher(client.text(master + "/vol/status"));
@@ -80,15 +82,19 @@ final class ManyVolumes {
      * measured.
      */
     private static void awaitFound(Cluster cluster, Set<String> ids) throws InterruptedException {
-        LookupVolumeRequest all = LookupVolumeRequest.newBuilder().addAllVolumeOrFileIds(ids).build();
+        LookupVolumeRequest all =
+                LookupVolumeRequest.newBuilder().addAllVolumeOrFileIds(ids).build();
         try (RpcRuntime runtime = RpcRuntime.start(1, Executors.newVirtualThreadPerTaskExecutor());
                 RpcChannels channels = new RpcChannels(runtime)) {
             for (int i = 0; i < Cluster.SERVERS; i++) {
                 ServerAddress master = ServerAddress.parse(cluster.master(i));
                 Await.until(master + " finds all volumes", Await.MAX_TIMEOUT, () -> {
                     List<VolumeIdLocation> found = SeaweedGrpc.newBlockingStub(channels.to(master))
-                            .withDeadlineAfter(1, TimeUnit.SECONDS).lookupVolume(all).getVolumeIdLocationsList();
-                    return found.size() == ids.size() && found.stream().allMatch(volume -> volume.getLocationsCount() > 0);
+                            .withDeadlineAfter(1, TimeUnit.SECONDS)
+                            .lookupVolume(all)
+                            .getVolumeIdLocationsList();
+                    return found.size() == ids.size()
+                            && found.stream().allMatch(volume -> volume.getLocationsCount() > 0);
                 });
             }
         }

@@ -14,8 +14,8 @@ import dev.kelpfs.volume.heartbeat.HeartbeatEvents;
 import dev.kelpfs.volume.heartbeat.HeartbeatLoop;
 import dev.kelpfs.volume.heartbeat.KnownMasters;
 import dev.kelpfs.volume.heartbeat.NodeIdentity;
-import dev.kelpfs.volume.heartbeat.NodeSnapshot.ReportedVolume;
 import dev.kelpfs.volume.heartbeat.NodeSnapshot;
+import dev.kelpfs.volume.heartbeat.NodeSnapshot.ReportedVolume;
 import dev.kelpfs.wire.digest.ReportHash;
 import dev.kelpfs.wire.master.Heartbeat;
 import dev.kelpfs.wire.master.OfDiskType;
@@ -67,19 +67,24 @@ final class SimulatedRack implements AutoCloseable {
      */
     SimulatedRack(Shared shared, String name, int first, int servers, int volumesEach) throws IOException {
         this.shared = shared;
-        this.servers = IntStream.range(first, first + servers).mapToObj(server -> {
-            String host = "127.1." + server / ADDRESSES_PER_BLOCK + "." + (1 + server % ADDRESSES_PER_BLOCK);
-            String url = host + ":" + ports.http();
-            NodeIdentity node = new NodeIdentity(host, ports.http(), ports.grpc(), url, url, "dc1", name);
-            return new SimulatedServer(node, snapshot(node, 1 + server * volumesEach, volumesEach));
-        }).toList();
+        this.servers = IntStream.range(first, first + servers)
+                .mapToObj(server -> {
+                    String host = "127.1." + server / ADDRESSES_PER_BLOCK + "." + (1 + server % ADDRESSES_PER_BLOCK);
+                    String url = host + ":" + ports.http();
+                    NodeIdentity node = new NodeIdentity(host, ports.http(), ports.grpc(), url, url, "dc1", name);
+                    return new SimulatedServer(node, snapshot(node, 1 + server * volumesEach, volumesEach));
+                })
+                .toList();
         start();
     }
 
     /** Starts all servers simultaneously. */
     void start() throws IOException {
         pings = RpcServer.start(
-                shared.runtime, RpcServerOptions.on(List.of(new InetSocketAddress(ports.grpc()))), List.of(new Pings()), () -> "");
+                shared.runtime,
+                RpcServerOptions.on(List.of(new InetSocketAddress(ports.grpc()))),
+                List.of(new Pings()),
+                () -> "");
         files = HttpServer.create(new InetSocketAddress(ports.http()), 0);
         files.setExecutor(shared.threads);
         files.createContext("/", SimulatedRack::store);
@@ -88,8 +93,14 @@ final class SimulatedRack implements AutoCloseable {
             RpcChannels serverChannels = new RpcChannels(shared.runtime);
             channels.add(serverChannels);
             loops.add(HeartbeatLoop.start(
-                    shared.masters, new KnownMasters(new MemoryDisk(), Path.of("/")), server.node, () -> server.snapshot, serverChannels,
-                    shared.ticker, new NoEvents(), reason -> System.out.println(server.node.nodeId() + " would stop: " + reason)));
+                    shared.masters,
+                    new KnownMasters(new MemoryDisk(), Path.of("/")),
+                    server.node,
+                    () -> server.snapshot,
+                    serverChannels,
+                    shared.ticker,
+                    new NoEvents(),
+                    reason -> System.out.println(server.node.nodeId() + " would stop: " + reason)));
         }
     }
 
@@ -102,8 +113,10 @@ final class SimulatedRack implements AutoCloseable {
     }
 
     private void stopLoops() {
-        CompletableFuture.allOf(loops.stream().map(loop -> CompletableFuture.runAsync(loop::close, shared.threads))
-                .toArray(CompletableFuture[]::new)).join();
+        CompletableFuture.allOf(loops.stream()
+                        .map(loop -> CompletableFuture.runAsync(loop::close, shared.threads))
+                        .toArray(CompletableFuture[]::new))
+                .join();
         loops.clear();
         // A loop may have opened a connection just before it stopped.
         channels.forEach(RpcChannels::close);
@@ -112,7 +125,9 @@ final class SimulatedRack implements AutoCloseable {
 
     /** Returns the number of servers currently connected to a master. */
     int connectedTo(ServerAddress master) {
-        return (int) loops.stream().filter(loop -> loop.master().filter(master::isSameServer).isPresent()).count();
+        return (int) loops.stream()
+                .filter(loop -> loop.master().filter(master::isSameServer).isPresent())
+                .count();
     }
 
     /** Returns the last server's host and port. */
@@ -122,15 +137,25 @@ final class SimulatedRack implements AutoCloseable {
 
     private static NodeSnapshot snapshot(NodeIdentity node, int firstVolume, int volumes) {
         Heartbeat head = Heartbeat.newBuilder()
-                .setIp(node.host()).setPort(node.port()).setGrpcPort(node.grpcPort()).setPublicUrl(node.publicUrl()).setId(node.nodeId())
-                .setDataCenter(node.dataCenter()).setRack(node.rack())
+                .setIp(node.host())
+                .setPort(node.port())
+                .setGrpcPort(node.grpcPort())
+                .setPublicUrl(node.publicUrl())
+                .setId(node.nodeId())
+                .setDataCenter(node.dataCenter())
+                .setRack(node.rack())
                 .addLocationUuids("directory of " + node.nodeId())
                 .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(volumes))
                 .setHasNoEcShards(true)
                 .build();
         List<ReportedVolume> reported = IntStream.range(firstVolume, firstVolume + volumes)
                 .mapToObj(id -> VolumeInformationMessage.newBuilder()
-                        .setId(id).setSize(id % 1000 * MIB).setFileCount(id).setVersion(RECORD_VERSION).setModifiedAtSecond(id).build())
+                        .setId(id)
+                        .setSize(id % 1000 * MIB)
+                        .setFileCount(id)
+                        .setVersion(RECORD_VERSION)
+                        .setModifiedAtSecond(id)
+                        .build())
                 .map(volume -> new ReportedVolume(volume, ReportHash.of(volume)))
                 .toList();
         return new NodeSnapshot(head, reported, List.of());
@@ -152,9 +177,15 @@ final class SimulatedRack implements AutoCloseable {
         }
 
         @Override
-        public void volumeServerStatus(VolumeServerStatusRequest request, StreamObserver<VolumeServerStatusResponse> out) {
-            out.onNext(VolumeServerStatusResponse.newBuilder().setVersion("simulated")
-                    .addDiskStatuses(DiskStatus.newBuilder().setDir("/data").setAll(2 * DISK_BYTES).setFree(DISK_BYTES)).build());
+        public void volumeServerStatus(
+                VolumeServerStatusRequest request, StreamObserver<VolumeServerStatusResponse> out) {
+            out.onNext(VolumeServerStatusResponse.newBuilder()
+                    .setVersion("simulated")
+                    .addDiskStatuses(DiskStatus.newBuilder()
+                            .setDir("/data")
+                            .setAll(2 * DISK_BYTES)
+                            .setFree(DISK_BYTES))
+                    .build());
             out.onCompleted();
         }
     }

@@ -24,13 +24,15 @@ public final class SimulatedVolumeServers implements AutoCloseable {
      *
      * @param volumesEach number of volumes per server; ids start at 1
      */
-    public SimulatedVolumeServers(List<ServerAddress> masters, int servers, int volumesEach, Ticker ticker) throws IOException {
+    public SimulatedVolumeServers(List<ServerAddress> masters, int servers, int volumesEach, Ticker ticker)
+            throws IOException {
         this.volumesEach = volumesEach;
         this.firstRack = servers / RACKS;
         var shared = new SimulatedRack.Shared(masters, runtime, threads, ticker);
         for (int rack = 0; rack < RACKS; rack++) {
             int first = servers * rack / RACKS;
-            racks.add(new SimulatedRack(shared, "rack" + rack, first, servers * (rack + 1) / RACKS - first, volumesEach));
+            racks.add(
+                    new SimulatedRack(shared, "rack" + rack, first, servers * (rack + 1) / RACKS - first, volumesEach));
         }
     }
 

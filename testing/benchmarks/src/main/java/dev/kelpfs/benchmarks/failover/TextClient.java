@@ -9,7 +9,8 @@ import java.time.Duration;
 
 /** An HTTP client for text responses. Thread-safe. */
 final class TextClient implements AutoCloseable {
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /**
      * Sends a GET request.
@@ -17,7 +18,10 @@ final class TextClient implements AutoCloseable {
      * @param timeout the request timeout
      */
     HttpResponse<String> get(String hostAndPath, Duration timeout) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(URI.create("http://" + hostAndPath)).timeout(timeout).build(),
+        return http.send(
+                HttpRequest.newBuilder(URI.create("http://" + hostAndPath))
+                        .timeout(timeout)
+                        .build(),
                 HttpResponse.BodyHandlers.ofString());
     }
 
@@ -28,7 +32,8 @@ final class TextClient implements AutoCloseable {
      */
     String text(String hostAndPath) throws IOException, InterruptedException {
         HttpResponse<String> response = get(hostAndPath, Duration.ofSeconds(30));
-        if (response.statusCode() != 200) throw new IOException(hostAndPath + " returned " + response.statusCode() + " " + response.body());
+        if (response.statusCode() != 200)
+            throw new IOException(hostAndPath + " returned " + response.statusCode() + " " + response.body());
         return response.body();
     }
 

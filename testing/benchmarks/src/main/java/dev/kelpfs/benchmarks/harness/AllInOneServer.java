@@ -22,9 +22,18 @@ final class AllInOneServer implements AutoCloseable {
     private final ManagedProcess process;
 
     private AllInOneServer(Path weed, TestDirectory directory, String... extraFlags) {
-        this.process = ManagedProcess.start(ProcessPlan.of("server", directory.path(), List.of(
-                weed.toString(), "server", "-filer", "-ip=" + HOST, "-dir=" + directory.resolve("data"),
-                "-master.port=" + masterPort.http(), "-volume.port=" + volumePort.http(), "-filer.port=" + filerPort.http()))
+        this.process = ManagedProcess.start(ProcessPlan.of(
+                        "server",
+                        directory.path(),
+                        List.of(
+                                weed.toString(),
+                                "server",
+                                "-filer",
+                                "-ip=" + HOST,
+                                "-dir=" + directory.resolve("data"),
+                                "-master.port=" + masterPort.http(),
+                                "-volume.port=" + volumePort.http(),
+                                "-filer.port=" + filerPort.http()))
                 .withArguments(extraFlags));
     }
 
@@ -33,7 +42,8 @@ final class AllInOneServer implements AutoCloseable {
      *
      * @param extraFlags additional command-line flags
      */
-    static AllInOneServer start(HttpFiles http, Path weed, TestDirectory directory, String... extraFlags) throws InterruptedException {
+    static AllInOneServer start(HttpFiles http, Path weed, TestDirectory directory, String... extraFlags)
+            throws InterruptedException {
         AllInOneServer started = new AllInOneServer(weed, directory, extraFlags);
         boolean complete = false;
         try {

@@ -1,8 +1,8 @@
 package dev.kelpfs.benchmarks.harness;
 
+import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.LoadResult;
-import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.core.ServerAddress;
@@ -34,6 +34,7 @@ final class AssignScaling {
     private static final int MANY_VOLUMES_EACH = 1_000;
     /** A million volumes need more than the master's default heap. */
     private static final String MEMORY = "-Xmx2000m";
+
     private static final int CONNECTIONS = 64;
     private static final Duration LOAD_DURATION = Duration.ofSeconds(2);
     private static final double NANOS_PER_MICRO = 1e3;
@@ -64,17 +65,22 @@ final class AssignScaling {
         private final ManagedProcess process;
         private final SimulatedServers servers;
 
-        Master(Path weed, TestDirectory directory, HttpFiles http, RpcRuntime runtime, int count,
-                int volumesEach) throws IOException, InterruptedException {
+        Master(Path weed, TestDirectory directory, HttpFiles http, RpcRuntime runtime, int count, int volumesEach)
+                throws IOException, InterruptedException {
             String name = "master-" + count;
             process = ManagedProcess.start(ProcessPlan.of(name, directory.path(), List.of(weed.toString()))
                     .withEnvironment("KELP_JAVA_OPTS", MEMORY)
-                    .withArguments("master", "-ip=" + HOST, "-port=" + ports.http(), "-mdir=" + directory.resolve(name)));
+                    .withArguments(
+                            "master", "-ip=" + HOST, "-port=" + ports.http(), "-mdir=" + directory.resolve(name)));
             process.awaitUntil("the master is listening", TIMEOUT, () -> MeasuredServers.canConnect(address));
-            servers = new SimulatedServers(runtime, new ServerAddress(HOST, ports.http(), ports.grpc()), count, volumesEach);
+            servers = new SimulatedServers(
+                    runtime, new ServerAddress(HOST, ports.http(), ports.grpc()), count, volumesEach);
             for (int server = 1; server <= count; server++) {
                 int last = server * volumesEach;
-                process.awaitUntil("the volumes of server " + server + " of " + count + " are registered", TIMEOUT, () -> http.isKnown(address, last));
+                process.awaitUntil(
+                        "the volumes of server " + server + " of " + count + " are registered",
+                        TIMEOUT,
+                        () -> http.isKnown(address, last));
             }
         }
 
@@ -87,13 +93,16 @@ final class AssignScaling {
     }
 
     static List<Round> measure(Path weed, int rounds, Ticker ticker) throws IOException, InterruptedException {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime runtime = RpcRuntime.start(1, threads);
-                HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-assign");
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                RpcRuntime runtime = RpcRuntime.start(1, threads);
+                HttpFiles http = new HttpFiles();
+                TestDirectory directory = TestDirectory.create("bench-assign");
                 Master few = new Master(weed, directory, http, runtime, FEW_SERVERS, FEW_VOLUMES_EACH);
                 Master many = new Master(weed, directory, http, runtime, MANY_SERVERS, MANY_VOLUMES_EACH)) {
             Path targets = Files.writeString(directory.resolve("targets"), "/dir/assign\n");
-            LoadGenerator load =
-                    WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
+            LoadGenerator load = WrkLoad.find(directory.path())
+                    .<LoadGenerator>map(wrk -> wrk)
+                    .orElseGet(() -> new BuiltInLoad(ticker));
             List<Round> measured = new ArrayList<>();
             for (int round = 0; round <= rounds; round++) {
                 Round now = new Round(rate(load, few, targets), rate(load, many, targets));
@@ -109,7 +118,8 @@ final class AssignScaling {
         Duration before = master.process.status().cpuTime();
         LoadResult result = load.run(Workload.get(master.address, targets), CONNECTIONS, LOAD_DURATION);
         if (result.failures() > 0) {
-            throw new IOException(result.failures() + " assign requests failed or took longer than two seconds; is the machine busy?");
+            throw new IOException(result.failures()
+                    + " assign requests failed or took longer than two seconds; is the machine busy?");
         }
         Duration cpuTime = master.process.status().cpuTime().minus(before);
         return new Rate(result.perSecond(), cpuTime.toNanos() / NANOS_PER_MICRO / result.requests());

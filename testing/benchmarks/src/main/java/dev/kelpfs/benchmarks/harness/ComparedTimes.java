@@ -42,8 +42,11 @@ final class ComparedTimes {
      */
     double run(Path directory, String line) throws IOException, InterruptedException {
         return time(() -> {
-            Process shell = new ProcessBuilder("sh", "-ec", line).directory(directory.toFile()).inheritIO()
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+            Process shell = new ProcessBuilder("sh", "-ec", line)
+                    .directory(directory.toFile())
+                    .inheritIO()
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             if (shell.waitFor() != 0) throw new IOException(line + " failed");
         });
     }
@@ -60,7 +63,10 @@ final class ComparedTimes {
      */
     void compared(String name, List<Double> seconds, List<Double> baseline, double maxRatio) {
         double ratio = median(seconds) / median(baseline);
-        row("  " + name, text("%.2f s", median(seconds)) + text(", %.2fx", ratio), text("<= %.2fx", maxRatio),
+        row(
+                "  " + name,
+                text("%.2f s", median(seconds)) + text(", %.2fx", ratio),
+                text("<= %.2fx", maxRatio),
                 ratio > maxRatio ? "MISSED" : "");
     }
 

@@ -25,6 +25,7 @@ public final class ConsoleHarness {
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
     /** Time for JIT compilation to settle after startup. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(30);
+
     private static final Duration IDLE = Duration.ofSeconds(60);
 
     private final Ticker ticker = Ticker.system();
@@ -50,14 +51,18 @@ public final class ConsoleHarness {
     }
 
     private void measure(RoundsOptions options) throws IOException, InterruptedException {
-        try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-console")) {
+        try (HttpFiles http = new HttpFiles();
+                TestDirectory directory = TestDirectory.create("bench-console")) {
             System.out.printf(Locale.ROOT, "writing %,d entries%n", OBJECTS);
             LargePrefix.write(directory.resolve("data/filer"), OBJECTS);
             try (S3Servers servers = new S3Servers(http, options.weed(), directory);
-                    SimulatedVolumeServers simulated = new SimulatedVolumeServers(
-                            List.of(address(servers)), SERVERS, VOLUMES / SERVERS, ticker)) {
-                servers.kelp().awaitUntil("the master knows all volume servers", STARTUP_TIMEOUT,
-                        () -> simulated.connectedTo(address(servers)) == SERVERS);
+                    SimulatedVolumeServers simulated =
+                            new SimulatedVolumeServers(List.of(address(servers)), SERVERS, VOLUMES / SERVERS, ticker)) {
+                servers.kelp()
+                        .awaitUntil(
+                                "the master knows all volume servers",
+                                STARTUP_TIMEOUT,
+                                () -> simulated.connectedTo(address(servers)) == SERVERS);
                 System.out.println("measuring idle CPU without and with the console");
                 Thread.sleep(SETTLE_TIME);
                 double before = idleCpu(servers.kelp());
@@ -70,12 +75,28 @@ public final class ConsoleHarness {
                     consoleCpu = (double) (cpuMillis(console.process()) - startMillis) / IDLE.toMillis();
                     console.logIn();
                     for (String page : pages(console)) time(console, page, options.rounds());
-                    System.out.printf(Locale.ROOT, "%nKelp %s, JDK %s, %d rounds; %d volume servers, %,d volumes, %,d objects under" + " %s%n%n%s%n",
-                            KelpVersion.RELEASE, Runtime.version(), options.rounds(), SERVERS, VOLUMES, OBJECTS, LargePrefix.PREFIX,
+                    System.out.printf(
+                            Locale.ROOT,
+                            "%nKelp %s, JDK %s, %d rounds; %d volume servers, %,d volumes, %,d objects under"
+                                    + " %s%n%n%s%n",
+                            KelpVersion.RELEASE,
+                            Runtime.version(),
+                            options.rounds(),
+                            SERVERS,
+                            VOLUMES,
+                            OBJECTS,
+                            LargePrefix.PREFIX,
                             table.render());
                 }
-                System.out.printf(Locale.ROOT, "idle CPU, as a share of one core: console %.2f %% (target: at most %.0f %%);" + " master, filer and gateway %.2f %% before, %.2f %% with and %.2f %% after the console%n",
-                        100 * consoleCpu, 100 * MAX_IDLE_CPU, 100 * before, 100 * during, 100 * idleCpu(servers.kelp()));
+                System.out.printf(
+                        Locale.ROOT,
+                        "idle CPU, as a share of one core: console %.2f %% (target: at most %.0f %%);"
+                                + " master, filer and gateway %.2f %% before, %.2f %% with and %.2f %% after the console%n",
+                        100 * consoleCpu,
+                        100 * MAX_IDLE_CPU,
+                        100 * before,
+                        100 * during,
+                        100 * idleCpu(servers.kelp()));
             }
         }
     }
@@ -87,10 +108,26 @@ public final class ConsoleHarness {
     /** Returns all pages in menu order, including the data-heavy views. */
     private static List<String> pages(ConsolePages console) throws IOException, InterruptedException {
         String inPrefix = "objects?bucket=" + LargePrefix.BUCKET + "&prefix=" + LargePrefix.PREFIX;
-        return List.of("", "?span=day", "servers", "volumes", "volumes?state=FEW", "volumes?after=" + VOLUMES / 2, "repairs", "buckets",
-                "objects?bucket=" + LargePrefix.BUCKET, inPrefix, console.next(inPrefix),
-                "object?bucket=" + LargePrefix.BUCKET + "&key=" + LargePrefix.key(0), "bucket?name=" + LargePrefix.BUCKET,
-                "bucket?name=" + LargePrefix.BUCKET + "&days=1", "users", "groups", "policies", "copies", "events",
+        return List.of(
+                "",
+                "?span=day",
+                "servers",
+                "volumes",
+                "volumes?state=FEW",
+                "volumes?after=" + VOLUMES / 2,
+                "repairs",
+                "buckets",
+                "objects?bucket=" + LargePrefix.BUCKET,
+                inPrefix,
+                console.next(inPrefix),
+                "object?bucket=" + LargePrefix.BUCKET + "&key=" + LargePrefix.key(0),
+                "bucket?name=" + LargePrefix.BUCKET,
+                "bucket?name=" + LargePrefix.BUCKET + "&days=1",
+                "users",
+                "groups",
+                "policies",
+                "copies",
+                "events",
                 "why?where=" + LargePrefix.BUCKET);
     }
 
@@ -100,7 +137,12 @@ public final class ConsoleHarness {
         for (int round = 0; round < rounds; round++) others.add(console.millis(page));
         double max = others.stream().mapToDouble(millis -> millis).max().orElseThrow();
         String name = page.isEmpty() ? "overview" : page.length() > 60 ? page.substring(0, 60) + "…" : page;
-        table.row(name, text(first), text(Medians.of(others, millis -> millis)), text(max), "<= " + text(MAX_PAGE_MILLIS),
+        table.row(
+                name,
+                text(first),
+                text(Medians.of(others, millis -> millis)),
+                text(max),
+                "<= " + text(MAX_PAGE_MILLIS),
                 Math.max(first, max) > MAX_PAGE_MILLIS ? "MISSED" : "");
     }
 

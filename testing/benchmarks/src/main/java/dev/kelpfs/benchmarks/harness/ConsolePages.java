@@ -26,7 +26,10 @@ final class ConsolePages implements AutoCloseable {
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern NEXT = Pattern.compile("rel=\"next\" href=\"([^\"]+)\"");
 
-    private final HttpClient client = HttpClient.newBuilder().cookieHandler(new CookieManager()).followRedirects(Redirect.NORMAL).build();
+    private final HttpClient client = HttpClient.newBuilder()
+            .cookieHandler(new CookieManager())
+            .followRedirects(Redirect.NORMAL)
+            .build();
     private final Ticker ticker = Ticker.system();
     private final PortPair port;
     private final ManagedProcess process;
@@ -38,15 +41,25 @@ final class ConsolePages implements AutoCloseable {
 
     static ConsolePages start(S3Servers servers, Path weed, TestDirectory directory) throws InterruptedException {
         PortPair port = PortPair.reserve();
-        ManagedProcess process = ManagedProcess.start(ProcessPlan.of("admin", directory.path(), List.of(
-                        weed.toString(), "admin", "-master=" + HttpFiles.hostPort(servers.master()), "-port=" + port.http(),
-                        "-s3=http://" + HttpFiles.hostPort(servers.gateway()), "-dataDir=" + directory.resolve("admin")))
+        ManagedProcess process = ManagedProcess.start(ProcessPlan.of(
+                        "admin",
+                        directory.path(),
+                        List.of(
+                                weed.toString(),
+                                "admin",
+                                "-master=" + HttpFiles.hostPort(servers.master()),
+                                "-port=" + port.http(),
+                                "-s3=http://" + HttpFiles.hostPort(servers.gateway()),
+                                "-dataDir=" + directory.resolve("admin")))
                 .withEnvironment("AWS_ACCESS_KEY_ID", S3Servers.ACCESS_KEY)
                 .withEnvironment("AWS_SECRET_ACCESS_KEY", S3Servers.SECRET_KEY));
         ConsolePages started = new ConsolePages(port, process);
         boolean isUp = false;
         try {
-            process.awaitUntil("the console responds", STARTUP_TIMEOUT, () -> started.get("login").statusCode() == 200);
+            process.awaitUntil(
+                    "the console responds",
+                    STARTUP_TIMEOUT,
+                    () -> started.get("login").statusCode() == 200);
             isUp = true;
             return started;
         } finally {
@@ -63,11 +76,14 @@ final class ConsolePages implements AutoCloseable {
     }
 
     void logIn() throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(address("login")).header("Origin", "http://" + HOST + ":" + port.http())
+        HttpRequest request = HttpRequest.newBuilder(address("login"))
+                .header("Origin", "http://" + HOST + ":" + port.http())
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(BodyPublishers.ofString("key=" + S3Servers.ACCESS_KEY + "&secret=" + S3Servers.SECRET_KEY)).build();
+                .POST(BodyPublishers.ofString("key=" + S3Servers.ACCESS_KEY + "&secret=" + S3Servers.SECRET_KEY))
+                .build();
         HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
-        if (!response.body().contains("Log out")) throw new IOException("the console rejected the access key: " + response.body());
+        if (!response.body().contains("Log out"))
+            throw new IOException("the console rejected the access key: " + response.body());
     }
 
     private HttpResponse<String> get(String page) throws IOException, InterruptedException {

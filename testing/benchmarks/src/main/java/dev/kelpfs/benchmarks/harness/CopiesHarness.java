@@ -2,9 +2,9 @@ package dev.kelpfs.benchmarks.harness;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.LoadResult;
-import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.core.Ticker;
@@ -76,10 +76,14 @@ public final class CopiesHarness {
     }
 
     private void measure() throws IOException, InterruptedException {
-        try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-copies");
+        try (HttpFiles http = new HttpFiles();
+                TestDirectory directory = TestDirectory.create("bench-copies");
                 ReplicaServers servers = ReplicaServers.start(http, options.weed(), directory)) {
-            LoadGenerator load = options.ownLoad() ? new BuiltInLoad(ticker)
-                    : WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
+            LoadGenerator load = options.ownLoad()
+                    ? new BuiltInLoad(ticker)
+                    : WrkLoad.find(directory.path())
+                            .<LoadGenerator>map(wrk -> wrk)
+                            .orElseGet(() -> new BuiltInLoad(ticker));
             for (int round = 0; round <= options.rounds(); round++) {
                 boolean warmUp = round == 0;
                 System.out.println(warmUp ? "warming up" : "round " + round + " of " + options.rounds());
@@ -87,8 +91,8 @@ public final class CopiesHarness {
                     Duration duration = warmUp ? WARM_UP : Duration.ofSeconds(options.seconds());
                     Path fresh = directory.resolve("fresh");
                     // Assign ids from volumes on the server under load.
-                    String query = "&replication=" + replicas.replication
-                            + "&dataNode=" + HttpFiles.hostPort(servers.first().address());
+                    String query = "&replication=" + replicas.replication + "&dataNode="
+                            + HttpFiles.hostPort(servers.first().address());
                     new TargetFiles(http, servers.master().address(), query, random)
                             .writeFresh(fresh, (int) (FRESH_IDS_PER_SECOND * duration.toSeconds()));
                     Sample sample = measure(load, servers, fresh, duration);
@@ -100,8 +104,13 @@ public final class CopiesHarness {
 
     private Sample measure(LoadGenerator load, ReplicaServers servers, Path fresh, Duration duration)
             throws IOException, InterruptedException {
-        Workload workload = new Workload(servers.first().address(), "POST", fresh, Workload.Order.SEQUENTIAL,
-                List.of("Content-Type: application/octet-stream"), content);
+        Workload workload = new Workload(
+                servers.first().address(),
+                "POST",
+                fresh,
+                Workload.Order.SEQUENTIAL,
+                List.of("Content-Type: application/octet-stream"),
+                content);
         Duration before = servers.volumeCpuTime();
         LoadResult result = load.run(workload, options.connections(), duration);
         Duration used = servers.volumeCpuTime().minus(before);
@@ -109,18 +118,22 @@ public final class CopiesHarness {
     }
 
     private long failures() {
-        return samples.values().stream().flatMap(List::stream).mapToLong(sample -> sample.load().failures()).sum();
+        return samples.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(sample -> sample.load().failures())
+                .sum();
     }
 
     private String render() {
-        MarkdownTable table =
-                new MarkdownTable("POST 1 KiB, raw", "median", "vs. 000", "minimum", "CPU µs/request", "p50 ms", "p99 ms", "");
+        MarkdownTable table = new MarkdownTable(
+                "POST 1 KiB, raw", "median", "vs. 000", "minimum", "CPU µs/request", "p50 ms", "p99 ms", "");
         double one = Medians.of(requireNonNull(samples.get(Replicas.ONE)), Sample::perSecond);
         for (Replicas replicas : Replicas.values()) {
             List<Sample> all = requireNonNull(samples.get(replicas));
             double perSecond = Medians.of(all, Sample::perSecond);
             double percent = 100 * perSecond / one;
-            long failed = all.stream().mapToLong(sample -> sample.load().failures()).sum();
+            long failed =
+                    all.stream().mapToLong(sample -> sample.load().failures()).sum();
             boolean missed = replicas == Replicas.TWO && percent < MIN_PERCENT;
             table.row(
                     "replication " + replicas.replication,

@@ -1,8 +1,8 @@
 package dev.kelpfs.benchmarks.harness;
 
+import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.LoadResult;
-import dev.kelpfs.benchmarks.load.BuiltInLoad;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.core.Ticker;
@@ -37,16 +37,22 @@ public final class EcReads {
      */
     public static List<Rates> measure(Path weed, int rounds, Ticker ticker) throws IOException, InterruptedException {
         Seed seed = Seed.announced("bench ec");
-        try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-coded-reads");
+        try (HttpFiles http = new HttpFiles();
+                TestDirectory directory = TestDirectory.create("bench-coded-reads");
                 MeasuredServers servers = MeasuredServers.start(http, weed, directory)) {
             byte[] content = seed.bytes(FILE_BYTES);
             for (String collection : List.of("plain", "coded")) {
-                new TargetFiles(http, servers.master().address(), "&writableVolumeCount=1&collection=" + collection, seed.random())
+                new TargetFiles(
+                                http,
+                                servers.master().address(),
+                                "&writableVolumeCount=1&collection=" + collection,
+                                seed.random())
                         .store(directory.resolve(collection), FILES, content);
             }
             encode(weed, directory, HttpFiles.hostPort(servers.master().address()));
-            LoadGenerator load =
-                    WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
+            LoadGenerator load = WrkLoad.find(directory.path())
+                    .<LoadGenerator>map(wrk -> wrk)
+                    .orElseGet(() -> new BuiltInLoad(ticker));
             List<Rates> rates = new ArrayList<>();
             for (int round = 0; round <= rounds; round++) {
                 double plain = perSecond(load, servers, directory.resolve("plain"));
@@ -57,19 +63,26 @@ public final class EcReads {
         }
     }
 
-    private static void encode(Path weed, TestDirectory directory, String master) throws IOException, InterruptedException {
+    private static void encode(Path weed, TestDirectory directory, String master)
+            throws IOException, InterruptedException {
         Path commands = Files.writeString(
-                directory.resolve("commands"), "lock; ec.encode -collection=coded -fullPercent=0 -quietFor=0s -force\n");
+                directory.resolve("commands"),
+                "lock; ec.encode -collection=coded -fullPercent=0 -quietFor=0s -force\n");
         Path output = directory.resolve("output");
-        Process shell = new ProcessBuilder(weed.toString(), "shell", "-master=" + master).redirectInput(commands.toFile())
-                .redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process shell = new ProcessBuilder(weed.toString(), "shell", "-master=" + master)
+                .redirectInput(commands.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         boolean ended = shell.waitFor(ENCODE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         shell.destroyForcibly();
         String shellOutput = Files.readString(output);
-        if (!ended || shell.exitValue() != 0 || !shellOutput.contains("is erasure-coded")) throw new IOException("ec.encode failed: " + shellOutput);
+        if (!ended || shell.exitValue() != 0 || !shellOutput.contains("is erasure-coded"))
+            throw new IOException("ec.encode failed: " + shellOutput);
     }
 
-    private static double perSecond(LoadGenerator load, MeasuredServers servers, Path files) throws IOException, InterruptedException {
+    private static double perSecond(LoadGenerator load, MeasuredServers servers, Path files)
+            throws IOException, InterruptedException {
         LoadResult result = load.run(Workload.get(servers.volume().address(), files), CONNECTIONS, LOAD_DURATION);
         if (result.failures() > 0) throw new IOException(result.failures() + " reads failed");
         return result.perSecond();

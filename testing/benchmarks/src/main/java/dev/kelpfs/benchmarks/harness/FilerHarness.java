@@ -57,21 +57,27 @@ public final class FilerHarness {
             if (needsServer) withServer(load, directory);
             if (options.parts().contains(FilerOptions.NAMES)) names();
         }
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors() + " cores shared by server and load generator; " + generator + ", " + common.connections() + " keep-alive connections; medians of " + common.rounds() + " rounds of " + common.seconds() + " s; small files are 1 KiB";
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", "
+                + Runtime.getRuntime().availableProcessors() + " cores shared by server and load generator; "
+                + generator + ", " + common.connections() + " keep-alive connections; medians of " + common.rounds()
+                + " rounds of " + common.seconds() + " s; small files are 1 KiB";
     }
 
     private void withServer(LoadGenerator load, TestDirectory directory) throws IOException, InterruptedException {
         HarnessOptions common = options.common();
-        try (HttpFiles http = new HttpFiles(); AllInOneServer server = AllInOneServer.start(http, common.weed(), directory)) {
+        try (HttpFiles http = new HttpFiles();
+                AllInOneServer server = AllInOneServer.start(http, common.weed(), directory)) {
             if (options.parts().contains(FilerOptions.SMALL)) {
                 Path lists = Files.createDirectories(directory.resolve("targets"));
-                failures += new FilerSmallFiles(common, http, server, load, lists, seed.bytes(SMALL_FILE_BYTES)).measure(table);
+                failures += new FilerSmallFiles(common, http, server, load, lists, seed.bytes(SMALL_FILE_BYTES))
+                        .measure(table);
             }
             if (options.parts().contains(FilerOptions.RENAME)) {
                 new FilerRenames(ticker, options.renamed(), common.rounds()).measure(server.filer(), table);
             }
             if (options.parts().contains(FilerOptions.LARGE)) {
-                new FilerLargeFile(ticker, options.mebibytes(), common.rounds()).measure(http, server, seed.bytes(PATTERN_BYTES), table);
+                new FilerLargeFile(ticker, options.mebibytes(), common.rounds())
+                        .measure(http, server, seed.bytes(PATTERN_BYTES), table);
             }
         }
     }

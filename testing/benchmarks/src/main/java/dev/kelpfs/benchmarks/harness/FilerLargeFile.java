@@ -33,7 +33,8 @@ final class FilerLargeFile {
         void run() throws IOException, InterruptedException;
     }
 
-    void measure(HttpFiles http, AllInOneServer server, byte[] content, MarkdownTable table) throws IOException, InterruptedException {
+    void measure(HttpFiles http, AllInOneServer server, byte[] content, MarkdownTable table)
+            throws IOException, InterruptedException {
         ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
         while (piece.hasRemaining()) piece.put(content, 0, Math.min(content.length, piece.remaining()));
         piece.flip();
@@ -41,9 +42,11 @@ final class FilerLargeFile {
         List<Double> idDown = new ArrayList<>();
         List<Double> pathUp = new ArrayList<>();
         List<Double> pathDown = new ArrayList<>();
-        try (LargeTransfer byId = new LargeTransfer(server.volume()); LargeTransfer byPath = new LargeTransfer(server.filer())) {
+        try (LargeTransfer byId = new LargeTransfer(server.volume());
+                LargeTransfer byPath = new LargeTransfer(server.filer())) {
             for (int round = 0; round <= rounds; round++) {
-                System.out.println(round == 0 ? "large file: warming up" : "large file: round " + round + " of " + rounds);
+                System.out.println(
+                        round == 0 ? "large file: warming up" : "large file: round " + round + " of " + rounds);
                 List<Double> ignored = new ArrayList<>();
                 for (int i = 0; i < pieces; i++) {
                     FileId id = http.assign(server.master(), 1).first();
@@ -61,13 +64,18 @@ final class FilerLargeFile {
         compare(table, "GET", size, idDown, pathDown);
     }
 
-    private static void compare(MarkdownTable table, String method, String size, List<Double> byId, List<Double> byPath) {
+    private static void compare(
+            MarkdownTable table, String method, String size, List<Double> byId, List<Double> byPath) {
         double id = Medians.of(byId, rate -> rate);
         double path = Medians.of(byPath, rate -> rate);
         double percent = 100 * path / id;
         table.row(method + " of 64 MiB by file id", text("%,.0f MiB/s", id), "", "", "");
-        table.row(method + " of " + size + " by path", text("%,.0f MiB/s", path), text("%.0f %% of the by-id rate", percent),
-                "at least " + MIN_PERCENT + " %" + (percent < MIN_PERCENT ? " MISSED" : ""), "");
+        table.row(
+                method + " of " + size + " by path",
+                text("%,.0f MiB/s", path),
+                text("%.0f %% of the by-id rate", percent),
+                "at least " + MIN_PERCENT + " %" + (percent < MIN_PERCENT ? " MISSED" : ""),
+                "");
     }
 
     private void time(List<Double> rates, int count, Work work) throws IOException, InterruptedException {
@@ -77,7 +85,8 @@ final class FilerLargeFile {
     }
 
     private static void expect(long bytes, int pieces) throws IOException {
-        if (bytes != (long) pieces * PIECE_BYTES) throw new IOException("expected " + (long) pieces * PIECE_BYTES + " bytes, got " + bytes);
+        if (bytes != (long) pieces * PIECE_BYTES)
+            throw new IOException("expected " + (long) pieces * PIECE_BYTES + " bytes, got " + bytes);
     }
 
     private static String text(String format, double value) {

@@ -20,8 +20,9 @@ record FilerOptions(HarnessOptions common, Set<String> parts, int names, int ren
     static final String LARGE = "large";
     static final Set<String> ALL = Set.of(SMALL, RENAME, NAMES, LARGE);
 
-    private static final String USAGE = "usage: bench filer [-only=small,rename,names,large] [-names=1000000] [-renamed=100000] [-mib=1024]"
-            + " [-rounds=5] [-seconds=4] [-connections=64] [-load=wrk|own] [-dir=<parent of data directories>]";
+    private static final String USAGE =
+            "usage: bench filer [-only=small,rename,names,large] [-names=1000000] [-renamed=100000] [-mib=1024]"
+                    + " [-rounds=5] [-seconds=4] [-connections=64] [-load=wrk|own] [-dir=<parent of data directories>]";
 
     /**
      * Parses the command line.
@@ -43,9 +44,11 @@ record FilerOptions(HarnessOptions common, Set<String> parts, int names, int ren
                 else if (argument.startsWith("-mib=")) mebibytes = number(argument, value, 64, 16 << 10);
                 else common.add(argument);
             }
-            return new FilerOptions(HarnessOptions.parse(common.toArray(String[]::new)), parts, names, renamed, mebibytes);
+            return new FilerOptions(
+                    HarnessOptions.parse(common.toArray(String[]::new)), parts, names, renamed, mebibytes);
         } catch (IllegalArgumentException invalid) {
-            throw new IllegalArgumentException(String.valueOf(invalid.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, invalid);
+            throw new IllegalArgumentException(
+                    String.valueOf(invalid.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, invalid);
         }
     }
 

@@ -23,6 +23,7 @@ final class FilerPairs {
     private static final int FILES_TO_READ = 3_000;
     /** Exceeds the number of files that can be stored per second. */
     private static final int FRESH_PER_SECOND = 20_000;
+
     private static final int WARM_UPS = 4;
     private static final Duration WARM_UP = Duration.ofSeconds(8);
     private static final String BUCKET = "objects";
@@ -48,15 +49,23 @@ final class FilerPairs {
         Side(HttpFiles http, Path weed, TestDirectory home) throws IOException, InterruptedException {
             servers = new S3Servers(http, weed, home);
             InetSocketAddress gateway = servers.gateway();
-            objects = new S3Requests(gateway, new PresignedUrls(
-                    gateway, S3Servers.ACCESS_KEY, S3Servers.SECRET_KEY, InstantSource.system().instant()), seed.random());
+            objects = new S3Requests(
+                    gateway,
+                    new PresignedUrls(
+                            gateway,
+                            S3Servers.ACCESS_KEY,
+                            S3Servers.SECRET_KEY,
+                            InstantSource.system().instant()),
+                    seed.random());
             directory = Files.createDirectories(home.resolve("targets"));
             load = Harness.generator(options, Ticker.system(), directory);
             objects.createBucket(BUCKET);
             List<String> stored = objects.newNames(BUCKET, FILES_TO_READ);
             objects.store(stored, content);
             objects.write(directory.resolve("keys"), "GET", stored);
-            Files.write(directory.resolve("paths"), stored.stream().map(name -> "/buckets" + name).toList());
+            Files.write(
+                    directory.resolve("paths"),
+                    stored.stream().map(name -> "/buckets" + name).toList());
         }
 
         Sample getByPath(Duration time) throws IOException, InterruptedException {
@@ -69,8 +78,11 @@ final class FilerPairs {
 
         Sample putByPath(Duration time) throws IOException, InterruptedException {
             String root = "/written" + ++lists;
-            Path fresh = Files.write(directory.resolve("fresh"),
-                    objects.newNames(BUCKET, fresh(time)).stream().map(name -> root + name).toList());
+            Path fresh = Files.write(
+                    directory.resolve("fresh"),
+                    objects.newNames(BUCKET, fresh(time)).stream()
+                            .map(name -> root + name)
+                            .toList());
             return run(write(servers.filer(), fresh), time);
         }
 
@@ -82,7 +94,12 @@ final class FilerPairs {
 
         private Workload write(InetSocketAddress server, Path fresh) {
             return new Workload(
-                    server, "PUT", fresh, Workload.Order.SEQUENTIAL, List.of("Content-Type: application/octet-stream"), content);
+                    server,
+                    "PUT",
+                    fresh,
+                    Workload.Order.SEQUENTIAL,
+                    List.of("Content-Type: application/octet-stream"),
+                    content);
         }
 
         private Sample run(Workload workload, Duration time) throws IOException, InterruptedException {
@@ -105,15 +122,19 @@ final class FilerPairs {
 
     PairTable measure() throws IOException, InterruptedException {
         PairTable table = new PairTable();
-        try (HttpFiles http = new HttpFiles(); TestDirectory one = TestDirectory.create("here");
+        try (HttpFiles http = new HttpFiles();
+                TestDirectory one = TestDirectory.create("here");
                 TestDirectory two = TestDirectory.create("there");
-                Side candidate = new Side(http, options.weed(), one); Side baseline = new Side(http, options.against().orElseThrow(), two)) {
+                Side candidate = new Side(http, options.weed(), one);
+                Side baseline = new Side(http, options.against().orElseThrow(), two)) {
             for (int i = 1 - WARM_UPS; i <= options.rounds(); i++) {
                 int round = Math.max(0, i);
                 Duration time = round == 0 ? WARM_UP : Duration.ofSeconds(options.seconds());
                 System.out.println(round == 0 ? "warming up" : "round " + round + " of " + options.rounds());
-                table.measure("GET by path, 4 KiB", round, () -> candidate.getByPath(time), () -> baseline.getByPath(time));
-                table.measure("PUT by path, 4 KiB", round, () -> candidate.putByPath(time), () -> baseline.putByPath(time));
+                table.measure(
+                        "GET by path, 4 KiB", round, () -> candidate.getByPath(time), () -> baseline.getByPath(time));
+                table.measure(
+                        "PUT by path, 4 KiB", round, () -> candidate.putByPath(time), () -> baseline.putByPath(time));
                 table.measure("S3 GET, 4 KiB", round, () -> candidate.getObject(time), () -> baseline.getObject(time));
                 table.measure("S3 PUT, 4 KiB", round, () -> candidate.putObject(time), () -> baseline.putObject(time));
             }

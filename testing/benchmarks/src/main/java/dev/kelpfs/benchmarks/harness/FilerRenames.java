@@ -54,9 +54,12 @@ final class FilerRenames {
             }
             double ratio = Medians.of(full, millis -> millis) / Medians.of(empty, millis -> millis);
             table.row("rename of an empty directory", text("%.2f ms", Medians.of(empty, millis -> millis)), "", "", "");
-            table.row(String.format(Locale.ROOT, "rename of a directory with %,d files", files),
-                    text("%.2f ms", Medians.of(full, millis -> millis)), text("%.1f times as long", ratio),
-                    "at most 5" + (ratio > MAX_RATIO ? " MISSED" : ""), "");
+            table.row(
+                    String.format(Locale.ROOT, "rename of a directory with %,d files", files),
+                    text("%.2f ms", Medians.of(full, millis -> millis)),
+                    text("%.1f times as long", ratio),
+                    "at most 5" + (ratio > MAX_RATIO ? " MISSED" : ""),
+                    "");
         }
     }
 
@@ -84,8 +87,13 @@ final class FilerRenames {
     }
 
     private static void create(FilerClient client, String directory, String name, int mode) throws FilerException {
-        client.create(CreateEntryRequest.newBuilder().setDirectory(directory).setEntry(Entry.newBuilder().setName(name)
-                .setIsDirectory((mode & EntryMode.DIRECTORY) != 0).setAttributes(FuseAttributes.newBuilder().setFileMode(mode))).build());
+        client.create(CreateEntryRequest.newBuilder()
+                .setDirectory(directory)
+                .setEntry(Entry.newBuilder()
+                        .setName(name)
+                        .setIsDirectory((mode & EntryMode.DIRECTORY) != 0)
+                        .setAttributes(FuseAttributes.newBuilder().setFileMode(mode)))
+                .build());
     }
 
     private static String text(String format, double value) {

@@ -31,6 +31,7 @@ final class FilerSmallFiles {
     private static final int DIRECTORIES = 200;
     /** Exceeds the number of files that can be stored per second. A quarter of it suffices for writes by path. */
     private static final int FRESH_PER_SECOND = 120_000;
+
     private static final Duration WARM_UP = Duration.ofSeconds(8);
     /**
      * Uploading by path runs a lot of code, which takes a minute to JIT-compile when the JVM shares two cores with the
@@ -51,7 +52,10 @@ final class FilerSmallFiles {
 
     /** The workload types. */
     private enum Load {
-        GET_BY_ID("GET by file id"), GET_BY_PATH("GET by path"), ASSIGN("dir/assign"), POST_BY_ID("POST by file id"),
+        GET_BY_ID("GET by file id"),
+        GET_BY_PATH("GET by path"),
+        ASSIGN("dir/assign"),
+        POST_BY_ID("POST by file id"),
         PUT_BY_PATH("PUT by path");
 
         final String title;
@@ -66,7 +70,13 @@ final class FilerSmallFiles {
      *
      * @param directory where target lists are written
      */
-    FilerSmallFiles(HarnessOptions options, HttpFiles http, AllInOneServer server, LoadGenerator load, Path directory, byte[] content) {
+    FilerSmallFiles(
+            HarnessOptions options,
+            HttpFiles http,
+            AllInOneServer server,
+            LoadGenerator load,
+            Path directory,
+            byte[] content) {
         this.options = options;
         this.http = http;
         this.server = server;
@@ -87,7 +97,8 @@ final class FilerSmallFiles {
         writePaths(directory.resolve("paths"), "/read", FILES_TO_READ);
         storeByPath(Files.readAllLines(directory.resolve("paths")));
         for (int round = 0; round <= options.rounds(); round++) {
-            System.out.println(round == 0 ? "small files: warming up" : "small files: round " + round + " of " + options.rounds());
+            System.out.println(
+                    round == 0 ? "small files: warming up" : "small files: round " + round + " of " + options.rounds());
             for (int i = 0; round == 0 && i < PUT_WARM_UPS; i++) run(Load.PUT_BY_PATH, WARM_UP);
             for (Load kind : Load.values()) {
                 Sample sample = run(kind, round == 0 ? WARM_UP : Duration.ofSeconds(options.seconds()));
@@ -95,7 +106,10 @@ final class FilerSmallFiles {
             }
         }
         report(table);
-        return samples.values().stream().flatMap(List::stream).mapToLong(sample -> sample.load().failures()).sum();
+        return samples.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(sample -> sample.load().failures())
+                .sum();
     }
 
     private void storeByPath(List<String> paths) throws IOException, InterruptedException {
@@ -117,12 +131,18 @@ final class FilerSmallFiles {
         Workload workload = switch (kind) {
             case GET_BY_ID -> Workload.get(server.volume(), directory.resolve("ids"));
             case GET_BY_PATH -> Workload.get(server.filer(), directory.resolve("paths"));
-            case ASSIGN -> Workload.get(server.master(), Files.writeString(directory.resolve("assign"), "/dir/assign\n"));
+            case ASSIGN ->
+                Workload.get(server.master(), Files.writeString(directory.resolve("assign"), "/dir/assign\n"));
             case POST_BY_ID -> {
                 Path fresh = directory.resolve("fresh");
                 files.writeFresh(fresh, fresh(duration));
-                yield new Workload(server.volume(), "POST", fresh, Workload.Order.SEQUENTIAL,
-                        List.of("Content-Type: application/octet-stream"), content);
+                yield new Workload(
+                        server.volume(),
+                        "POST",
+                        fresh,
+                        Workload.Order.SEQUENTIAL,
+                        List.of("Content-Type: application/octet-stream"),
+                        content);
             }
             case PUT_BY_PATH -> {
                 Path fresh = directory.resolve("fresh");
@@ -143,7 +163,13 @@ final class FilerSmallFiles {
 
     private Workload put(Path targets) {
         InetSocketAddress filer = server.filer();
-        return new Workload(filer, "PUT", targets, Workload.Order.SEQUENTIAL, List.of("Content-Type: application/octet-stream"), content);
+        return new Workload(
+                filer,
+                "PUT",
+                targets,
+                Workload.Order.SEQUENTIAL,
+                List.of("Content-Type: application/octet-stream"),
+                content);
     }
 
     /** Writes a shuffled list of paths spread over {@value #DIRECTORIES} directories. */
@@ -152,7 +178,8 @@ final class FilerSmallFiles {
         for (int i = 0; i < count; i++) numbers.add(i);
         Collections.shuffle(numbers, random);
         try (BufferedWriter out = Files.newBufferedWriter(list, StandardCharsets.US_ASCII)) {
-            for (int number : numbers) out.append(root + "/directory-" + number % DIRECTORIES + "/file-" + number + ".bin\n");
+            for (int number : numbers)
+                out.append(root + "/directory-" + number % DIRECTORIES + "/file-" + number + ".bin\n");
         }
     }
 
@@ -184,16 +211,25 @@ final class FilerSmallFiles {
 
     private void share(MarkdownTable table, Load kind, List<Double> shares, int minPercent, int goalPercent) {
         double percent = 100 * Medians.of(shares, share -> share);
-        row(table, kind, text("%.0f %% of the by-id rate", percent), "at least " + minPercent + " %, goal " + goalPercent + " %" + (percent < minPercent ? " MISSED" : ""));
+        row(
+                table,
+                kind,
+                text("%.0f %% of the by-id rate", percent),
+                "at least " + minPercent + " %, goal " + goalPercent + " %" + (percent < minPercent ? " MISSED" : ""));
     }
 
     private void row(MarkdownTable table, Load kind, String share, String target) {
         List<Sample> all = requireNonNull(samples.get(kind));
         long failed = all.stream().mapToLong(sample -> sample.load().failures()).sum();
         String title = kind.title + (failed > 0 ? ", " + failed + " FAILED" : "");
-        table.row(title, text("%,.0f/s", Medians.of(all, Sample::perSecond)), share, target,
+        table.row(
+                title,
+                text("%,.0f/s", Medians.of(all, Sample::perSecond)),
+                share,
+                target,
                 text("%.1f µs CPU, p50 ", Medians.of(all, Sample::cpuMicros))
-                        + text("%.2f ms, p99 ", Medians.of(all, Sample::p50Millis)) + text("%.2f ms", Medians.of(all, Sample::p99Millis)));
+                        + text("%.2f ms, p99 ", Medians.of(all, Sample::p50Millis))
+                        + text("%.2f ms", Medians.of(all, Sample::p99Millis)));
     }
 
     private static String text(String format, double value) {

@@ -2,8 +2,8 @@ package dev.kelpfs.benchmarks.harness;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.BuiltInLoad;
+import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.core.Ticker;
@@ -56,7 +56,8 @@ public final class Harness {
 
     private Report measure() throws IOException, InterruptedException {
         List<Duration> starts = new ArrayList<>();
-        try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench")) {
+        try (HttpFiles http = new HttpFiles();
+                TestDirectory directory = TestDirectory.create("bench")) {
             StartupProbe small = new StartupProbe(http, ticker, options.weed());
             // The first start is not measured, because it generates missing files and reads everything from disk.
             small.startToFirstFile(content);
@@ -69,8 +70,11 @@ public final class Harness {
                 long masterIdle = servers.master().process().status().residentBytes();
                 loadInRounds(http, servers, load, directory.path());
                 Report.Memory memory = new Report.Memory(
-                        volumeIdle, servers.volume().process().status().peakResidentBytes(),
-                        masterIdle, servers.master().process().status().peakResidentBytes(), version);
+                        volumeIdle,
+                        servers.volume().process().status().peakResidentBytes(),
+                        masterIdle,
+                        servers.master().process().status().peakResidentBytes(),
+                        version);
                 return new Report(title(load), samples, starts, memory);
             }
         }
@@ -97,6 +101,9 @@ public final class Harness {
     }
 
     private String title(LoadGenerator load) {
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors() + " cores shared by server and load generator; " + load.describe() + ", " + options.connections() + " keep-alive connections; medians of " + options.rounds() + " rounds of " + options.seconds() + " s";
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", "
+                + Runtime.getRuntime().availableProcessors() + " cores shared by server and load generator; "
+                + load.describe() + ", " + options.connections() + " keep-alive connections; medians of "
+                + options.rounds() + " rounds of " + options.seconds() + " s";
     }
 }

@@ -22,11 +22,14 @@ record HarnessOptions(
     static final String USAGE = "usage: bench [-rounds=5] [-seconds=4] [-connections=64] [-load=wrk|own]"
             + " [-dir=<parent of data directories>]";
 
-    private static final Set<String> KNOWN_FLAGS = Set.of("weed", "rounds", "seconds", "connections", "load", "dir", "against");
+    private static final Set<String> KNOWN_FLAGS =
+            Set.of("weed", "rounds", "seconds", "connections", "load", "dir", "against");
 
     HarnessOptions {
-        if (rounds < 1 || rounds > 99) throw new IllegalArgumentException("-rounds must be between 1 and 99, got " + rounds);
-        if (seconds < 1 || seconds > 600) throw new IllegalArgumentException("-seconds must be between 1 and 600, got " + seconds);
+        if (rounds < 1 || rounds > 99)
+            throw new IllegalArgumentException("-rounds must be between 1 and 99, got " + rounds);
+        if (seconds < 1 || seconds > 600)
+            throw new IllegalArgumentException("-seconds must be between 1 and 600, got " + seconds);
         if (connections < 1 || connections > 5_000) {
             throw new IllegalArgumentException("-connections must be between 1 and 5000, got " + connections);
         }
@@ -47,7 +50,8 @@ record HarnessOptions(
             flags.put(parts[0], parts[1]);
         }
         String load = flags.getOrDefault("load", "wrk");
-        if (!Set.of("wrk", "own").contains(load)) throw new IllegalArgumentException("-load must be wrk or own, got " + load);
+        if (!Set.of("wrk", "own").contains(load))
+            throw new IllegalArgumentException("-load must be wrk or own, got " + load);
         return new HarnessOptions(
                 Path.of(flags.getOrDefault("weed", "./weed")).toAbsolutePath().normalize(),
                 number(flags, "rounds", 5),
@@ -55,7 +59,8 @@ record HarnessOptions(
                 number(flags, "connections", 64),
                 load.equals("own"),
                 Path.of(flags.getOrDefault("dir", System.getProperty("java.io.tmpdir"))),
-                Optional.ofNullable(flags.get("against")).map(text -> Path.of(text).toAbsolutePath().normalize()));
+                Optional.ofNullable(flags.get("against"))
+                        .map(text -> Path.of(text).toAbsolutePath().normalize()));
     }
 
     private static int number(Map<String, String> flags, String name, int defaultValue) {

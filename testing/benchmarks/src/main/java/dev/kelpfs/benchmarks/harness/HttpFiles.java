@@ -27,7 +27,8 @@ final class HttpFiles implements AutoCloseable {
     record Range(FileId first, int count, String url) {
         List<FileId> ids() {
             List<FileId> ids = new ArrayList<>(count);
-            for (int i = 0; i < count; i++) ids.add(new FileId(first.volume(), first.key().plus(i), first.cookie()));
+            for (int i = 0; i < count; i++)
+                ids.add(new FileId(first.volume(), first.key().plus(i), first.cookie()));
             return ids;
         }
     }
@@ -44,18 +45,23 @@ final class HttpFiles implements AutoCloseable {
     /** Like {@link #assign(InetSocketAddress, int)}, but with extra query parameters, each with a leading ampersand. */
     Range assign(InetSocketAddress master, int count, String parameters) throws IOException, InterruptedException {
         URI uri = URI.create("http://" + hostPort(master) + "/dir/assign?count=" + count + parameters);
-        HttpResponse<String> response = http.send(
-                HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() != 200) throw new IOException(uri + " returned " + response.statusCode() + " " + response.body());
+        HttpResponse<String> response =
+                http.send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != 200)
+            throw new IOException(uri + " returned " + response.statusCode() + " " + response.body());
         JsonNode json = JSON.readTree(response.body());
         return new Range(
-                FileId.parse(json.get("fid").asString()), json.get("count").asInt(), json.get("url").asString());
+                FileId.parse(json.get("fid").asString()),
+                json.get("count").asInt(),
+                json.get("url").asString());
     }
 
     /** Returns whether a master can locate a volume. */
     boolean isKnown(InetSocketAddress master, int volume) throws IOException, InterruptedException {
         URI uri = URI.create("http://" + hostPort(master) + "/dir/lookup?volumeId=" + volume);
-        return http.send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString()).statusCode() == 200;
+        return http.send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString())
+                        .statusCode()
+                == 200;
     }
 
     /**
@@ -76,7 +82,8 @@ final class HttpFiles implements AutoCloseable {
                 .build();
         HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
         if (response.statusCode() != 201) {
-            throw new IOException("upload of " + id + " to " + url + " returned " + response.statusCode() + " " + response.body());
+            throw new IOException(
+                    "upload of " + id + " to " + url + " returned " + response.statusCode() + " " + response.body());
         }
     }
 
@@ -101,8 +108,10 @@ final class HttpFiles implements AutoCloseable {
     private void send(InetSocketAddress filer, String path, HttpRequest.Builder request, int expected)
             throws IOException, InterruptedException {
         URI uri = URI.create("http://" + hostPort(filer) + path);
-        HttpResponse<String> response = http.send(request.uri(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() != expected) throw new IOException(uri + " returned " + response.statusCode() + " " + response.body());
+        HttpResponse<String> response =
+                http.send(request.uri(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != expected)
+            throw new IOException(uri + " returned " + response.statusCode() + " " + response.body());
     }
 
     static String hostPort(InetSocketAddress address) {

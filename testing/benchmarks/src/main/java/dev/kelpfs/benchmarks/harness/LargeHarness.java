@@ -71,22 +71,34 @@ public final class LargeHarness {
 
     private void measure() throws Exception {
         byte[] content = Seed.announced("bench large").bytes(FILE_BYTES);
-        try (TestDirectory directory = TestDirectory.create("bench-large"); HttpFiles files = new HttpFiles();
-                PortPair master = PortPair.reserve(); PortPair volume = PortPair.reserve(); PortPair plain = PortPair.reserve();
+        try (TestDirectory directory = TestDirectory.create("bench-large");
+                HttpFiles files = new HttpFiles();
+                PortPair master = PortPair.reserve();
+                PortPair volume = PortPair.reserve();
+                PortPair plain = PortPair.reserve();
                 PortPair plainCopy = PortPair.reserve()) {
             Path file = Files.write(directory.resolve("file"), content);
-            try (ManagedProcess server = ManagedProcess.start(ProcessPlan.of("server", directory.path(), List.of(
-                            options.weed().toString(), "server", "-ip=" + HOST, "-dir=" + directory.resolve("data"),
-                            "-master.port=" + master.http(), "-volume.port=" + volume.http())));
+            try (ManagedProcess server = ManagedProcess.start(ProcessPlan.of(
+                            "server",
+                            directory.path(),
+                            List.of(
+                                    options.weed().toString(),
+                                    "server",
+                                    "-ip=" + HOST,
+                                    "-dir=" + directory.resolve("data"),
+                                    "-master.port=" + master.http(),
+                                    "-volume.port=" + volume.http())));
                     ManagedProcess sender = plain(directory, plain, file, "sendfile");
                     ManagedProcess copier = plain(directory, plainCopy, file, "copy")) {
-                for (ManagedProcess peer : List.of(sender, copier)) peer.awaitLine(Pattern.compile("^plain server ready on"), STARTUP_TIMEOUT);
+                for (ManagedProcess peer : List.of(sender, copier))
+                    peer.awaitLine(Pattern.compile("^plain server ready on"), STARTUP_TIMEOUT);
                 InetSocketAddress masterAddress = new InetSocketAddress(HOST, master.http());
                 server.awaitUntil("a file id can be assigned", STARTUP_TIMEOUT, () -> {
                     files.assign(masterAddress, 1);
                     return true;
                 });
-                ByteBuffer body = ByteBuffer.allocateDirect(FILE_BYTES).put(content).flip();
+                ByteBuffer body =
+                        ByteBuffer.allocateDirect(FILE_BYTES).put(content).flip();
                 try (LargeTransfer kelp = new LargeTransfer(new InetSocketAddress(HOST, volume.http()));
                         LargeTransfer sent = new LargeTransfer(new InetSocketAddress(HOST, plain.http()));
                         LargeTransfer copied = new LargeTransfer(new InetSocketAddress(HOST, plainCopy.http()))) {
@@ -107,9 +119,18 @@ public final class LargeHarness {
     }
 
     private static ManagedProcess plain(TestDirectory directory, PortPair port, Path file, String mode) {
-        return ManagedProcess.start(ProcessPlan.of(mode, directory.path(), List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", System.getProperty("java.class.path"),
-                PlainFileServer.class.getName(), HOST, Integer.toString(port.http()), file.toString(), mode)));
+        return ManagedProcess.start(ProcessPlan.of(
+                mode,
+                directory.path(),
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        PlainFileServer.class.getName(),
+                        HOST,
+                        Integer.toString(port.http()),
+                        file.toString(),
+                        mode)));
     }
 
     private static void copy(Path file, Path target) throws Exception {
@@ -136,14 +157,27 @@ public final class LargeHarness {
         double times = median(upload) / median(copy);
         rate(table, "GET, Netty with copying", copying, "", "", false);
         rate(table, "GET, Netty with sendfile", sendfile, "", "", false);
-        rate(table, "GET", ours, String.format(Locale.ROOT, "%.0f %%", 100 * share), "at least 90 %", share < MIN_DOWNLOAD_RATIO);
+        rate(
+                table,
+                "GET",
+                ours,
+                String.format(Locale.ROOT, "%.0f %%", 100 * share),
+                "at least 90 %",
+                share < MIN_DOWNLOAD_RATIO);
         rate(table, "GET vs. sendfile", ours, String.format(Locale.ROOT, "%.0f %%", 100 * ofSendfile), "", false);
         rate(table, "local copy plus MD5", copy, "", "", false);
-        rate(table, "PUT", upload, String.format(Locale.ROOT, "%.2f times as long", times), "at most 1.5", times > MAX_UPLOAD_RATIO);
+        rate(
+                table,
+                "PUT",
+                upload,
+                String.format(Locale.ROOT, "%.2f times as long", times),
+                "at most 1.5",
+                times > MAX_UPLOAD_RATIO);
         return table.render();
     }
 
-    private static void rate(MarkdownTable table, String name, List<Double> seconds, String share, String goal, boolean missed) {
+    private static void rate(
+            MarkdownTable table, String name, List<Double> seconds, String share, String goal, boolean missed) {
         double slowest = seconds.stream().mapToDouble(Double::doubleValue).max().orElseThrow();
         double fastest = seconds.stream().mapToDouble(Double::doubleValue).min().orElseThrow();
         table.row(name, mib(median(seconds)), mib(slowest), mib(fastest), share, goal, missed ? "MISSED" : "");

@@ -48,23 +48,30 @@ final class LargePrefix {
         EntryPath buckets = EntryPath.parse("/buckets");
         EntryPath directory = EntryPath.parse(buckets + "/" + BUCKET + "/" + PREFIX.substring(0, PREFIX.length() - 1));
         try (EntryStore metadata = RocksDbStore.open(store);
-                Namespace namespace = Namespace.open(metadata, ChangeLog.open(metadata, clock, new Seed(1).random()), clock,
-                        new BucketPaths(buckets), () -> PathRules.NONE);
+                Namespace namespace = Namespace.open(
+                        metadata,
+                        ChangeLog.open(metadata, clock, new Seed(1).random()),
+                        clock,
+                        new BucketPaths(buckets),
+                        () -> PathRules.NONE);
                 ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Future<?>> parts = new ArrayList<>();
             for (int thread = 0; thread < THREADS; thread++) {
                 int first = thread;
                 parts.add(threads.submit(() -> {
                     for (int i = first; i < count; i += THREADS) {
-                        namespace.create(directory.child(name(i)), file(clock.instant().getEpochSecond()), WriteOptions.DEFAULT);
+                        namespace.create(
+                                directory.child(name(i)), file(clock.instant().getEpochSecond()), WriteOptions.DEFAULT);
                     }
                     return null;
                 }));
             }
             parts.add(threads.submit(() -> {
                 for (int i = 0; i < OTHER_BUCKETS; i++) {
-                    namespace.create(buckets.child(String.format(Locale.ROOT, "bucket-%04d", i)),
-                            directory(clock.instant().getEpochSecond()), WriteOptions.DEFAULT);
+                    namespace.create(
+                            buckets.child(String.format(Locale.ROOT, "bucket-%04d", i)),
+                            directory(clock.instant().getEpochSecond()),
+                            WriteOptions.DEFAULT);
                 }
                 return null;
             }));
@@ -83,12 +90,21 @@ final class LargePrefix {
     }
 
     private static Entry directory(long epochSecond) {
-        return Entry.newBuilder().setIsDirectory(true).setAttributes(FuseAttributes.newBuilder().setFileMode(DIRECTORY_MODE)
-                .setMtime(epochSecond).setCrtime(epochSecond)).build();
+        return Entry.newBuilder()
+                .setIsDirectory(true)
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(DIRECTORY_MODE)
+                        .setMtime(epochSecond)
+                        .setCrtime(epochSecond))
+                .build();
     }
 
     private static Entry file(long epochSecond) {
         return Entry.newBuilder()
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setMtime(epochSecond).setCrtime(epochSecond)).build();
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(0644)
+                        .setMtime(epochSecond)
+                        .setCrtime(epochSecond))
+                .build();
     }
 }

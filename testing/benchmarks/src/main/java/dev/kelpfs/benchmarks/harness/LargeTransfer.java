@@ -61,8 +61,11 @@ final class LargeTransfer implements AutoCloseable {
      * @param status the expected status code
      */
     void put(String path, ByteBuffer body, int times, String status) throws IOException {
-        write(ByteBuffer.wrap(head("PUT", path, "Content-Type: application/octet-stream\r\nContent-Length: "
-                + (long) times * body.remaining() + "\r\n")));
+        write(ByteBuffer.wrap(head(
+                "PUT",
+                path,
+                "Content-Type: application/octet-stream\r\nContent-Length: " + (long) times * body.remaining()
+                        + "\r\n")));
         for (int i = 0; i < times; i++) write(body.duplicate());
         long rest = readHead(status) - window.remaining();
         window.clear().limit(0);
@@ -71,7 +74,8 @@ final class LargeTransfer implements AutoCloseable {
     }
 
     private byte[] head(String method, String path, String headers) {
-        return (method + " " + path + " HTTP/1.1\r\nHost: " + host + "\r\n" + headers + "\r\n").getBytes(StandardCharsets.US_ASCII);
+        return (method + " " + path + " HTTP/1.1\r\nHost: " + host + "\r\n" + headers + "\r\n")
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     private void write(ByteBuffer bytes) throws IOException {
@@ -96,14 +100,16 @@ final class LargeTransfer implements AutoCloseable {
             if (head.length() > HEAD_BYTES) throw new IOException("response headers exceed " + HEAD_BYTES + " bytes");
             read();
             head.setLength(0);
-            head.append(StandardCharsets.ISO_8859_1.decode(window.duplicate().flip().limit(Math.min(window.position(), HEAD_BYTES))));
+            head.append(StandardCharsets.ISO_8859_1.decode(
+                    window.duplicate().flip().limit(Math.min(window.position(), HEAD_BYTES))));
         }
         int end = head.indexOf("\r\n\r\n") + 4;
         window.flip().position(end);
         boolean expected = head.substring(0, Math.min(head.length(), 12)).endsWith(status);
         if (!expected) throw new IOException("expected " + status + ", got: " + head);
         for (String line : head.substring(0, end).toLowerCase(Locale.ROOT).split("\r\n")) {
-            if (line.startsWith("content-length:")) return Long.parseLong(line.substring("content-length:".length()).strip());
+            if (line.startsWith("content-length:"))
+                return Long.parseLong(line.substring("content-length:".length()).strip());
         }
         throw new IOException("response has no Content-Length: " + head);
     }

@@ -42,7 +42,12 @@ public final class MachineSpeed {
         if (millis.isEmpty()) return "";
         long min = millis.stream().mapToLong(Long::longValue).min().getAsLong();
         long max = millis.stream().mapToLong(Long::longValue).max().getAsLong();
-        return String.format(Locale.ROOT, "Machine speed during the run: %d million steps took %.0f ms (min %d, max %d).%n",
-                STEPS / 1_000_000, Medians.of(millis, Long::doubleValue), min, max);
+        return String.format(
+                Locale.ROOT,
+                "Machine speed during the run: %d million steps took %.0f ms (min %d, max %d).%n",
+                STEPS / 1_000_000,
+                Medians.of(millis, Long::doubleValue),
+                min,
+                max);
     }
 }

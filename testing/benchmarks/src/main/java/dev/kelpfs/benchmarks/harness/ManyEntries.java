@@ -1,14 +1,14 @@
 package dev.kelpfs.benchmarks.harness;
 
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.WriteOptions;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.store.RocksDbStore;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.process.ProcessStatus;
@@ -58,26 +58,57 @@ final class ManyEntries {
         System.out.println("entries: writing " + count);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:+UseParallelGC",
-                "-XX:ParallelGCThreads=2", "-Xms32m", "-Xmx512m", "-XX:MaxNewSize=20m", "-Dslf4j.internal.verbosity=ERROR",
-                "-cp", System.getProperty("java.class.path"), ManyEntries.class.getName(), directory.toString(), Integer.toString(count)));
-        Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        command.addAll(List.of(
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-XX:+UseParallelGC",
+                "-XX:ParallelGCThreads=2",
+                "-Xms32m",
+                "-Xmx512m",
+                "-XX:MaxNewSize=20m",
+                "-Dslf4j.internal.verbosity=ERROR",
+                "-cp",
+                System.getProperty("java.class.path"),
+                ManyEntries.class.getName(),
+                directory.toString(),
+                Integer.toString(count)));
+        Process process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
         if (process.waitFor() != 0) throw new IOException("the benchmark process for " + count + " entries failed");
         String[] results = output.substring(output.lastIndexOf('\n') + 1).split(" ");
-        report(table, count, Double.parseDouble(results[0]), Double.parseDouble(results[1]), Double.parseDouble(results[2]),
+        report(
+                table,
+                count,
+                Double.parseDouble(results[0]),
+                Double.parseDouble(results[1]),
+                Double.parseDouble(results[2]),
                 Double.parseDouble(results[3]));
     }
 
-    private static void report(MarkdownTable table, int count, double perSecond, double firstMicros, double lastMicros, double megabytes) {
-        table.row(String.format(Locale.ROOT, "%,d entries in one directory, with events", count), text("%,.0f/s", perSecond), "",
-                text("at least %,.0f/s", MIN_PER_SECOND) + (perSecond < MIN_PER_SECOND ? " MISSED" : ""), "");
+    private static void report(
+            MarkdownTable table, int count, double perSecond, double firstMicros, double lastMicros, double megabytes) {
+        table.row(
+                String.format(Locale.ROOT, "%,d entries in one directory, with events", count),
+                text("%,.0f/s", perSecond),
+                "",
+                text("at least %,.0f/s", MIN_PER_SECOND) + (perSecond < MIN_PER_SECOND ? " MISSED" : ""),
+                "");
         table.row("  first page of 1,000", text("%.2f ms", firstMicros / 1e3), "", "", "");
         double ratio = lastMicros / firstMicros;
-        table.row("  last page of 1,000", text("%.2f ms", lastMicros / 1e3), text("%.2f times as long", ratio),
-                "at most 1.5" + (ratio > MAX_RATIO ? " MISSED" : ""), "");
-        table.row("  process memory growth", text("%.0f MB", megabytes), "",
-                "at most 250 MB" + (megabytes > MAX_MEGABYTES ? " MISSED" : ""), "");
+        table.row(
+                "  last page of 1,000",
+                text("%.2f ms", lastMicros / 1e3),
+                text("%.2f times as long", ratio),
+                "at most 1.5" + (ratio > MAX_RATIO ? " MISSED" : ""),
+                "");
+        table.row(
+                "  process memory growth",
+                text("%.0f MB", megabytes),
+                "",
+                "at most 250 MB" + (megabytes > MAX_MEGABYTES ? " MISSED" : ""),
+                "");
     }
 
     /**
@@ -90,8 +121,12 @@ final class ManyEntries {
         InstantSource clock = InstantSource.system();
         int count = Integer.parseInt(args[1]);
         try (EntryStore store = RocksDbStore.open(Path.of(args[0]));
-                Namespace namespace = Namespace.open(store, ChangeLog.open(store, clock, new Seed(1).random()), clock,
-                        new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
+                Namespace namespace = Namespace.open(
+                        store,
+                        ChangeLog.open(store, clock, new Seed(1).random()),
+                        clock,
+                        new BucketPaths(EntryPath.parse("/buckets")),
+                        () -> PathRules.NONE)) {
             new ManyEntries(namespace, Ticker.system(), count).run();
         }
     }
@@ -112,8 +147,13 @@ final class ManyEntries {
             firstPages.add(page(NameRange.ALL));
             lastPages.add(page(NameRange.after(last)));
         }
-        System.out.println(String.format(Locale.ROOT, "%.1f %.1f %.1f %.1f", perSecond,
-                Medians.of(firstPages, micros -> micros), Medians.of(lastPages, micros -> micros), megabytes));
+        System.out.println(String.format(
+                Locale.ROOT,
+                "%.1f %.1f %.1f %.1f",
+                perSecond,
+                Medians.of(firstPages, micros -> micros),
+                Medians.of(lastPages, micros -> micros),
+                megabytes));
     }
 
     private static long resident() throws IOException {
@@ -126,7 +166,8 @@ final class ManyEntries {
             for (int thread = 0; thread < THREADS; thread++) {
                 int first = from + thread;
                 parts.add(threads.submit(() -> {
-                    for (int i = first; i < to; i += THREADS) namespace.create(DIRECTORY.child(name(i)), file(i), WriteOptions.DEFAULT);
+                    for (int i = first; i < to; i += THREADS)
+                        namespace.create(DIRECTORY.child(name(i)), file(i), WriteOptions.DEFAULT);
                     return null;
                 }));
             }
@@ -140,9 +181,18 @@ final class ManyEntries {
 
     private static Entry file(int number) {
         return Entry.newBuilder()
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setMtime(1_700_000_000L + number).setFileSize(1024))
-                .addChunks(FileChunk.newBuilder().setSize(1024).setModifiedTsNs(number).setETag("rL0Y20zC+Fzt72VPzMSk2A==")
-                        .setFid(FileId.newBuilder().setVolumeId(1 + number % 7).setFileKey(number + 1).setCookie(number)))
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(0644)
+                        .setMtime(1_700_000_000L + number)
+                        .setFileSize(1024))
+                .addChunks(FileChunk.newBuilder()
+                        .setSize(1024)
+                        .setModifiedTsNs(number)
+                        .setETag("rL0Y20zC+Fzt72VPzMSk2A==")
+                        .setFid(FileId.newBuilder()
+                                .setVolumeId(1 + number % 7)
+                                .setFileKey(number + 1)
+                                .setCookie(number)))
                 .build();
     }
 

@@ -1,7 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
-import dev.kelpfs.benchmarks.load.LoadResult;
 import dev.kelpfs.benchmarks.load.BuiltInLoad;
+import dev.kelpfs.benchmarks.load.LoadResult;
 import dev.kelpfs.benchmarks.load.SteadyReads;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.storage.ManyFiles;
@@ -36,6 +36,7 @@ public final class ManyFilesHarness {
     private static final Duration STEADY_DURATION = Duration.ofSeconds(20);
     /** Base timeout for a start or stop, extended by one second per {@link #MIN_FILES_PER_SECOND} files. */
     private static final Duration BASE_TIMEOUT = Duration.ofMinutes(2);
+
     private static final int MIN_FILES_PER_SECOND = 100_000;
 
     private final ManyFilesOptions options;
@@ -77,12 +78,13 @@ public final class ManyFilesHarness {
             row.addAll(cells);
             table.row(row.toArray(String[]::new));
         });
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors()
-                + " cores\n\n" + table.render();
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", "
+                + Runtime.getRuntime().availableProcessors() + " cores\n\n" + table.render();
     }
 
     /** Measures a server with the given number of files and returns its resident memory. */
-    private long measure(long fileCount, long baselineFiles, long baselineResident) throws IOException, InterruptedException {
+    private long measure(long fileCount, long baselineFiles, long baselineResident)
+            throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory(options.directory(), "kelp-bench-files-");
         try {
             Path data = Files.createDirectory(directory.resolve("data"));
@@ -92,7 +94,11 @@ public final class ManyFilesHarness {
             PageCache.drop(data, "");
             long start = ticker.nanos();
             try (ManyFilesServer server = new ManyFilesServer(
-                    options.weed(), directory, data, BASE_TIMEOUT.plusSeconds(files.files() / MIN_FILES_PER_SECOND), ticker)) {
+                    options.weed(),
+                    directory,
+                    data,
+                    BASE_TIMEOUT.plusSeconds(files.files() / MIN_FILES_PER_SECOND),
+                    ticker)) {
                 try {
                     return measure(server, start, files, directory, baselineFiles, baselineResident);
                 } catch (IOException | RuntimeException failed) {
@@ -126,10 +132,16 @@ public final class ManyFilesHarness {
     }
 
     private long measure(
-            ManyFilesServer server, long startNanos, ManyFiles files, Path directory, long baselineFiles, long baselineResident)
+            ManyFilesServer server,
+            long startNanos,
+            ManyFiles files,
+            Path directory,
+            long baselineFiles,
+            long baselineResident)
             throws IOException, InterruptedException {
         List<String> oneOfEach = new ArrayList<>();
-        for (int i = 0; i < ManyFiles.VOLUMES; i++) oneOfEach.add(target(files, files.files() / ManyFiles.VOLUMES * i + 1));
+        for (int i = 0; i < ManyFiles.VOLUMES; i++)
+            oneOfEach.add(target(files, files.files() / ManyFiles.VOLUMES * i + 1));
         server.awaitReads(startNanos, oneOfEach);
         row("start, cold page cache", "%.1f s", seconds(ticker.since(startNanos)));
         row("  CPU time of cold start", "%.1f s", seconds(server.cpuTime()));
@@ -147,13 +159,22 @@ public final class ManyFilesHarness {
 
         long resident = server.residentBytes();
         row("resident memory", "%,.0f MB", resident / 1e6);
-        if (baselineFiles > 0) row("  per additional file", "%.1f bytes", (double) (resident - baselineResident) / (files.files() - baselineFiles));
+        if (baselineFiles > 0)
+            row(
+                    "  per additional file",
+                    "%.1f bytes",
+                    (double) (resident - baselineResident) / (files.files() - baselineFiles));
 
         step("reading at full speed");
         for (int i = 0; i < WARMUP_PASSES; i++) load.run(reads, CONNECTIONS, LOAD_DURATION);
         PageCache.drop(files.directory(), ".dat");
-        rate("reads from disk", load.run(
-                new Workload(server.address(), "GET", targets, Workload.Order.SEQUENTIAL, List.of(), new byte[0]), CONNECTIONS, LOAD_DURATION));
+        rate(
+                "reads from disk",
+                load.run(
+                        new Workload(
+                                server.address(), "GET", targets, Workload.Order.SEQUENTIAL, List.of(), new byte[0]),
+                        CONNECTIONS,
+                        LOAD_DURATION));
         load.run(reads, CONNECTIONS, LOAD_DURATION);
         Duration before = server.cpuTime();
         LoadResult warm = load.run(reads, CONNECTIONS, LOAD_DURATION);
@@ -195,12 +216,17 @@ public final class ManyFilesHarness {
         if (result.failures() > 0) throw new IOException(result.failures() + " of " + result.reads() + " reads failed");
         rows.computeIfAbsent(name, _ -> new ArrayList<>())
                 .add(text("%.1f ms (p99: %.2f)", result.maxNanos() / 1e6, result.p99Nanos() / 1e6));
-        System.out.printf(Locale.ROOT, "  %s: %.1f ms; max client-side scheduling delay %.1f ms%n", name,
-                result.maxNanos() / 1e6, result.clientDelayNanos() / 1e6);
+        System.out.printf(
+                Locale.ROOT,
+                "  %s: %.1f ms; max client-side scheduling delay %.1f ms%n",
+                name,
+                result.maxNanos() / 1e6,
+                result.clientDelayNanos() / 1e6);
     }
 
     private void rate(String name, LoadResult result) throws IOException {
-        if (result.failures() > 0) throw new IOException(result.failures() + " of " + result.requests() + " reads failed");
+        if (result.failures() > 0)
+            throw new IOException(result.failures() + " of " + result.requests() + " reads failed");
         row(name, "%,.0f/s", result.perSecond());
     }
 

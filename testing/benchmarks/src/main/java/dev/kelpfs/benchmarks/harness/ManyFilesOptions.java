@@ -38,6 +38,8 @@ record ManyFilesOptions(Path weed, long files, Path directory, Optional<Path> ke
     }
 
     private static IllegalArgumentException invalidArgument(String argument) {
-        return new IllegalArgumentException("invalid argument \"" + argument + "\"\nusage: bench files [-files=" + MIN_FILES + " to " + MAX_FILES + ", default " + DEFAULT_FILES + "] [-dir=<parent of data directories>] [-keep=<directory for the next run>]");
+        return new IllegalArgumentException("invalid argument \"" + argument + "\"\nusage: bench files [-files="
+                + MIN_FILES + " to " + MAX_FILES + ", default " + DEFAULT_FILES
+                + "] [-dir=<parent of data directories>] [-keep=<directory for the next run>]");
     }
 }

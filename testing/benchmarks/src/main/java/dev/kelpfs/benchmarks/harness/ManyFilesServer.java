@@ -57,18 +57,34 @@ final class ManyFilesServer implements AutoCloseable {
         this.data = data;
         this.timeout = timeout;
         this.ticker = ticker;
-        this.master = ManagedProcess.start(ProcessPlan.of("master", directory, List.of(weed.toString(), "master", "-ip=" + HOST,
-                "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir"),
-                // The benchmark triggers its own vacuum.
-                "-garbageThreshold=0.9")));
+        this.master = ManagedProcess.start(ProcessPlan.of(
+                "master",
+                directory,
+                List.of(
+                        weed.toString(),
+                        "master",
+                        "-ip=" + HOST,
+                        "-port=" + masterPorts.http(),
+                        "-mdir=" + directory.resolve("mdir"),
+                        // The benchmark triggers its own vacuum.
+                        "-garbageThreshold=0.9")));
         this.volume = launch();
     }
 
     private ManagedProcess launch() {
         Path log = directory.resolve("stops-" + safepointLogs.size() + ".log");
         safepointLogs.add(log);
-        return ManagedProcess.start(ProcessPlan.of("volume", directory, List.of(weed.toString(), "volume", "-ip=" + HOST,
-                        "-port=" + ports.http(), "-dir=" + data, "-max=100", "-mserver=" + HOST + ":" + masterPorts.http()))
+        return ManagedProcess.start(ProcessPlan.of(
+                        "volume",
+                        directory,
+                        List.of(
+                                weed.toString(),
+                                "volume",
+                                "-ip=" + HOST,
+                                "-port=" + ports.http(),
+                                "-dir=" + data,
+                                "-max=100",
+                                "-mserver=" + HOST + ":" + masterPorts.http()))
                 .withEnvironment("KELP_JAVA_OPTS", "-Xlog:safepoint:file=" + log));
     }
 
@@ -96,8 +112,11 @@ final class ManyFilesServer implements AutoCloseable {
     void awaitReads(long start, List<String> targets) throws IOException, InterruptedException {
         for (String target : targets) {
             while (!canRead(target)) {
-                if (!volume.isAlive()) throw new IOException("the volume server has exited; see " + volume.plan().log());
-                if (ticker.since(start).compareTo(timeout) > 0) throw new IOException(target + " is still unreadable after " + timeout);
+                if (!volume.isAlive())
+                    throw new IOException(
+                            "the volume server has exited; see " + volume.plan().log());
+                if (ticker.since(start).compareTo(timeout) > 0)
+                    throw new IOException(target + " is still unreadable after " + timeout);
                 ticker.sleep(PROBE_INTERVAL);
             }
         }
@@ -117,8 +136,9 @@ final class ManyFilesServer implements AutoCloseable {
      * @throws IOException if the status is not 200
      */
     byte[] read(String target) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create("http://" + HOST + ":" + ports.http() + target).toURL().openConnection();
+        HttpURLConnection connection = (HttpURLConnection) URI.create("http://" + HOST + ":" + ports.http() + target)
+                .toURL()
+                .openConnection();
         connection.setConnectTimeout((int) PROBE_TIMEOUT.toMillis());
         connection.setReadTimeout((int) PROBE_TIMEOUT.toMillis());
         try (var body = connection.getInputStream()) {
@@ -172,16 +192,20 @@ final class ManyFilesServer implements AutoCloseable {
 
     VacuumTimes vacuum(int volumeId) {
         ServerAddress server = ServerAddress.parse(HOST + ":" + ports.http());
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime runtime = RpcRuntime.start(1, threads);
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime)) {
             VolumeServerGrpc.VolumeServerBlockingStub stub = VolumeServerGrpc.newBlockingStub(channels.to(server));
             long start = ticker.nanos();
             Iterator<VacuumVolumeCompactResponse> progress =
-                    stub.vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder().setVolumeId(volumeId).build());
+                    stub.vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder()
+                            .setVolumeId(volumeId)
+                            .build());
             while (progress.hasNext()) progress.next();
             Duration compaction = ticker.since(start);
             start = ticker.nanos();
-            stub.vacuumVolumeCommit(VacuumVolumeCommitRequest.newBuilder().setVolumeId(volumeId).build());
+            stub.vacuumVolumeCommit(
+                    VacuumVolumeCommitRequest.newBuilder().setVolumeId(volumeId).build());
             return new VacuumTimes(compaction, ticker.since(start));
         }
     }

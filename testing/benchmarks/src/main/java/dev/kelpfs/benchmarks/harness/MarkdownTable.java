@@ -27,7 +27,8 @@ public final class MarkdownTable {
         int columns = rows.getFirst().size();
         int[] widths = new int[columns];
         for (List<String> row : rows) {
-            for (int c = 0; c < columns; c++) widths[c] = Math.max(widths[c], row.get(c).length());
+            for (int c = 0; c < columns; c++)
+                widths[c] = Math.max(widths[c], row.get(c).length());
         }
         StringBuilder text = new StringBuilder();
         for (int r = 0; r < rows.size(); r++) {
@@ -35,7 +36,9 @@ public final class MarkdownTable {
                 String cell = rows.get(r).get(c);
                 String padding = " ".repeat(widths[c] - cell.length());
                 // The first column is left-aligned, the others right-aligned.
-                text.append("| ").append(c == 0 ? cell + padding : padding + cell).append(' ');
+                text.append("| ")
+                        .append(c == 0 ? cell + padding : padding + cell)
+                        .append(' ');
             }
             text.append("|\n");
             if (r == 0) {

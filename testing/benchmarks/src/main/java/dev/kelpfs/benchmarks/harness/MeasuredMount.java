@@ -27,10 +27,18 @@ final class MeasuredMount implements AutoCloseable {
         this.guard = guard;
     }
 
-    static MeasuredMount start(Path weed, AllInOneServer server, Path path, Watchdog guard) throws InterruptedException {
+    static MeasuredMount start(Path weed, AllInOneServer server, Path path, Watchdog guard)
+            throws InterruptedException {
         Path parent = requireNonNull(path.getParent());
-        ManagedProcess process = ManagedProcess.start(ProcessPlan.of(path.getFileName().toString(), parent, List.of(
-                weed.toString(), "mount", "-filer=" + HttpFiles.hostPort(server.filer()), "-dir=" + path, "-dirAutoCreate")));
+        ManagedProcess process = ManagedProcess.start(ProcessPlan.of(
+                path.getFileName().toString(),
+                parent,
+                List.of(
+                        weed.toString(),
+                        "mount",
+                        "-filer=" + HttpFiles.hostPort(server.filer()),
+                        "-dir=" + path,
+                        "-dirAutoCreate")));
         MeasuredMount mount = new MeasuredMount(process, path, guard);
         boolean isMounted = false;
         try {
@@ -67,8 +75,11 @@ final class MeasuredMount implements AutoCloseable {
         guard.unwatch(process);
         process.close();
         try {
-            Process unmounting = new ProcessBuilder("sh", "-c", "umount -l \"$0\" || fusermount3 -uz \"$0\"", path.toString())
-                    .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+            Process unmounting = new ProcessBuilder(
+                            "sh", "-c", "umount -l \"$0\" || fusermount3 -uz \"$0\"", path.toString())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             if (!unmounting.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) unmounting.destroyForcibly();
         } catch (IOException notStarted) {
             System.err.println(path + " may still be mounted: " + notStarted.getMessage());

@@ -84,9 +84,16 @@ final class MeasuredServers implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // Use the same garbage collector as the volume server.
-        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
-                "-XX:+UseParallelGC", "-Xmx256m", "-cp", System.getProperty("java.class.path"),
-                CeilingServer.class.getName(), HOST, Integer.toString(address.getPort())));
+        command.addAll(List.of(
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-XX:+UseParallelGC",
+                "-Xmx256m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                CeilingServer.class.getName(),
+                HOST,
+                Integer.toString(address.getPort())));
         ManagedProcess process = run(ProcessPlan.of("ceiling", directory.path(), command));
         process.awaitLine(CEILING_READY, STARTUP_TIMEOUT);
         return new Process(process, address);
@@ -94,17 +101,23 @@ final class MeasuredServers implements AutoCloseable {
 
     private Process startMaster() throws InterruptedException {
         InetSocketAddress address = reserve();
-        ManagedProcess process = run(weed("master").withArguments(
-                "master", "-ip=" + HOST, "-port=" + address.getPort(), "-mdir=" + directory.resolve("mdir")));
+        ManagedProcess process = run(weed("master")
+                .withArguments(
+                        "master", "-ip=" + HOST, "-port=" + address.getPort(), "-mdir=" + directory.resolve("mdir")));
         process.awaitUntil("the master is listening", STARTUP_TIMEOUT, () -> canConnect(address));
         return new Process(process, address);
     }
 
     private Process startVolume() throws InterruptedException {
         InetSocketAddress address = reserve();
-        ManagedProcess process = run(weed("volume").withArguments(
-                "volume", "-ip=" + HOST, "-port=" + address.getPort(), "-dir=" + directory.resolve("data"), "-max=30",
-                "-mserver=" + HttpFiles.hostPort(master.address())));
+        ManagedProcess process = run(weed("volume")
+                .withArguments(
+                        "volume",
+                        "-ip=" + HOST,
+                        "-port=" + address.getPort(),
+                        "-dir=" + directory.resolve("data"),
+                        "-max=30",
+                        "-mserver=" + HttpFiles.hostPort(master.address())));
         process.awaitUntil("a file id can be assigned", STARTUP_TIMEOUT, () -> {
             http.assign(master.address(), 1);
             return true;

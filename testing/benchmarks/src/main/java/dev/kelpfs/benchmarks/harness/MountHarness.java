@@ -51,19 +51,34 @@ public final class MountHarness {
             System.out.println("skipped: /dev/fuse is missing or not accessible to this user");
             return;
         }
-        try (TestDirectory directory = TestDirectory.create("bench-mount"); Watchdog guard = new Watchdog()) {
+        try (TestDirectory directory = TestDirectory.create("bench-mount");
+                Watchdog guard = new Watchdog()) {
             System.out.println("\n" + new MountHarness(options, directory, guard).measure());
         }
     }
 
     private String measure() throws IOException, InterruptedException {
         times.run(directory.path(), "ssh-keygen -q -t rsa -b 2048 -N '' -f key");
-        String key = String.join(" ", List.of(Files.readString(directory.resolve("key.pub")).split(" ")).subList(0, 2));
-        Path users = Files.writeString(directory.resolve("users.json"),
-                "[{\"Username\": \"bench\", \"PublicKeys\": [\"" + key + "\"], \"HomeDir\": \"/sftp\", \"Uid\": 0, \"Gid\": 0}]");
-        try (PortPair webdav = PortPair.reserve(); PortPair sftp = PortPair.reserve(); HttpFiles http = new HttpFiles();
-                AllInOneServer server = AllInOneServer.start(http, options.common().weed(), directory, "-webdav", "-webdav.port=" + webdav.http(),
-                        "-sftp", "-sftp.port=" + sftp.http(), "-sftp.userStoreFile=" + users)) {
+        String key = String.join(
+                " ",
+                List.of(Files.readString(directory.resolve("key.pub")).split(" "))
+                        .subList(0, 2));
+        Path users = Files.writeString(
+                directory.resolve("users.json"),
+                "[{\"Username\": \"bench\", \"PublicKeys\": [\"" + key
+                        + "\"], \"HomeDir\": \"/sftp\", \"Uid\": 0, \"Gid\": 0}]");
+        try (PortPair webdav = PortPair.reserve();
+                PortPair sftp = PortPair.reserve();
+                HttpFiles http = new HttpFiles();
+                AllInOneServer server = AllInOneServer.start(
+                        http,
+                        options.common().weed(),
+                        directory,
+                        "-webdav",
+                        "-webdav.port=" + webdav.http(),
+                        "-sftp",
+                        "-sftp.port=" + sftp.http(),
+                        "-sftp.userStoreFile=" + users)) {
             guard.watch(server.process(), server::close);
             try {
                 measure(http, server, new InetSocketAddress(HOST, webdav.http()), sftp.http());
@@ -71,19 +86,26 @@ public final class MountHarness {
                 guard.unwatch(server.process());
             }
         }
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors() + " cores shared by servers, mounts and applications, " + rounds + " rounds\n\n" + times.render();
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", "
+                + Runtime.getRuntime().availableProcessors() + " cores shared by servers, mounts and applications, "
+                + rounds + " rounds\n\n" + times.render();
     }
 
     private void measure(HttpFiles http, AllInOneServer server, InetSocketAddress webdav, int sftpPort)
             throws IOException, InterruptedException {
-        try (MeasuredMount writer = mount(server, "writer"); MeasuredMount reader = mount(server, "reader")) {
-            if (measures(MountOptions.TREE)) new MountedTree(times, directory.path()).measure(http, server.filer(), rounds);
+        try (MeasuredMount writer = mount(server, "writer");
+                MeasuredMount reader = mount(server, "reader")) {
+            if (measures(MountOptions.TREE))
+                new MountedTree(times, directory.path()).measure(http, server.filer(), rounds);
             if (measures(MountOptions.SMALL)) smallFiles(http, server);
             if (measures(MountOptions.LARGE)) {
-                new MountedLargeFile(times, directory.path(), options.mebibytes()).measure(
-                        server.filer(), webdav,
-                        "sftp -q -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR -i key -b - -P "
-                                + sftpPort + " bench@" + HOST, rounds);
+                new MountedLargeFile(times, directory.path(), options.mebibytes())
+                        .measure(
+                                server.filer(),
+                                webdav,
+                                "sftp -q -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR -i key -b - -P "
+                                        + sftpPort + " bench@" + HOST,
+                                rounds);
             }
             writer.stop();
             reader.stop();
@@ -121,7 +143,8 @@ public final class MountHarness {
             System.out.println("small files: round " + (round + 1) + " of " + rounds);
             String put = "/put-" + round + "/d";
             puts.add(times.time(() -> {
-                for (int i = 0; i < SMALL_FILES; i++) http.put(server.filer(), put + i / FILES_PER_DIRECTORY + "/f" + i, content);
+                for (int i = 0; i < SMALL_FILES; i++)
+                    http.put(server.filer(), put + i / FILES_PER_DIRECTORY + "/f" + i, content);
             }));
             String tree = "writer/unpacked-" + round;
             unpacked.add(times.run(directory.path(), "mkdir " + tree + " && tar xf small.tar -C " + tree));

@@ -20,7 +20,8 @@ record MountOptions(RoundsOptions common, Set<String> parts, int mebibytes, int 
     static final Set<String> ALL = Set.of(TREE, SMALL, LARGE, NAMES);
 
     private static final int STEP = 64;
-    private static final String USAGE = "usage: bench mount [-only=tree,small,large,names] [-mib=1024] [-names=1000000] [-rounds=1 to 99]";
+    private static final String USAGE =
+            "usage: bench mount [-only=tree,small,large,names] [-mib=1024] [-names=1000000] [-rounds=1 to 99]";
 
     /**
      * Parses the command line.
@@ -36,14 +37,17 @@ record MountOptions(RoundsOptions common, Set<String> parts, int mebibytes, int 
             String value = argument.substring(argument.indexOf('=') + 1);
             Set<String> selected = new TreeSet<>(List.of(value.split(",")));
             if (argument.startsWith("-only=") && ALL.containsAll(selected)) parts = selected;
-            else if (argument.matches("-mib=[1-9][0-9]{1,4}") && Integer.parseInt(value) % STEP == 0) mebibytes = Integer.parseInt(value);
+            else if (argument.matches("-mib=[1-9][0-9]{1,4}") && Integer.parseInt(value) % STEP == 0)
+                mebibytes = Integer.parseInt(value);
             else if (argument.matches("-names=[1-9][0-9]{3,7}")) names = Integer.parseInt(value);
             else common.add(argument);
         }
         try {
-            return new MountOptions(RoundsOptions.parse("mount", common.toArray(String[]::new)), parts, mebibytes, names);
+            return new MountOptions(
+                    RoundsOptions.parse("mount", common.toArray(String[]::new)), parts, mebibytes, names);
         } catch (IllegalArgumentException invalid) {
-            throw new IllegalArgumentException(String.valueOf(invalid.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, invalid);
+            throw new IllegalArgumentException(
+                    String.valueOf(invalid.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, invalid);
         }
     }
 }

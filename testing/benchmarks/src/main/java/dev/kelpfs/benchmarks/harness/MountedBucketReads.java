@@ -50,11 +50,14 @@ final class MountedBucketReads {
         try (LargeTransfer bucket = new LargeTransfer(remote.filer())) {
             bucket.put("/buckets/cloud" + file, content);
         }
-        shell(round == 0
-                ? "remote.configure -name=c1 -s3.endpoint=http://" + HttpFiles.hostPort(remote.gateway()) + " -s3.access_key="
-                        + S3Servers.ACCESS_KEY + " -s3.secret_key=" + S3Servers.SECRET_KEY + "; remote.mount -dir=/near -remote=c1/cloud"
-                : "remote.meta.sync -dir=/near");
-        PresignedUrls urls = new PresignedUrls(remote.gateway(), S3Servers.ACCESS_KEY, S3Servers.SECRET_KEY, Instant.now());
+        shell(
+                round == 0
+                        ? "remote.configure -name=c1 -s3.endpoint=http://" + HttpFiles.hostPort(remote.gateway())
+                                + " -s3.access_key=" + S3Servers.ACCESS_KEY + " -s3.secret_key=" + S3Servers.SECRET_KEY
+                                + "; remote.mount -dir=/near -remote=c1/cloud"
+                        : "remote.meta.sync -dir=/near");
+        PresignedUrls urls =
+                new PresignedUrls(remote.gateway(), S3Servers.ACCESS_KEY, S3Servers.SECRET_KEY, Instant.now());
         double plain = seconds(remote.gateway(), urls.target("GET", "/cloud" + file));
         return new Times(plain, seconds(local.filer(), "/near" + file));
     }
@@ -70,7 +73,8 @@ final class MountedBucketReads {
 
     private void shell(String commands) throws IOException, InterruptedException {
         String line = "echo '" + commands + "' | '" + weed + "' shell -master=" + HttpFiles.hostPort(local.master());
-        try (ManagedProcess shell = ManagedProcess.start(ProcessPlan.of("shell", directory.path(), List.of("sh", "-c", line)))) {
+        try (ManagedProcess shell =
+                ManagedProcess.start(ProcessPlan.of("shell", directory.path(), List.of("sh", "-c", line)))) {
             int code = shell.awaitExit(SHELL_TIMEOUT);
             if (code != 0) throw new IOException("weed shell exited with code " + code + " after " + commands);
         }

@@ -40,8 +40,12 @@ final class MountedEntries {
                 int first = thread;
                 parts.add(threads.submit(() -> {
                     for (int i = first; i < names; i += CONNECTIONS) {
-                        client.create(CreateEntryRequest.newBuilder().setDirectory("/names/d" + i / FILES_PER_DIRECTORY).setEntry(
-                                Entry.newBuilder().setName("file" + i).setAttributes(FuseAttributes.newBuilder().setFileMode(FILE_MODE)))
+                        client.create(CreateEntryRequest.newBuilder()
+                                .setDirectory("/names/d" + i / FILES_PER_DIRECTORY)
+                                .setEntry(Entry.newBuilder()
+                                        .setName("file" + i)
+                                        .setAttributes(
+                                                FuseAttributes.newBuilder().setFileMode(FILE_MODE)))
                                 .build());
                         if (i % FILES_PER_DIRECTORY == 0) progress.run();
                     }
@@ -61,9 +65,10 @@ final class MountedEntries {
      */
     static void measure(MeasuredMount mount, int names, ComparedTimes times) throws IOException, InterruptedException {
         long before = mount.process().status().residentBytes();
-        System.out.printf("entries: scanned in %.0f s%n", times.run(mount.path(), "test $(du -a names | wc -l) -gt " + names));
+        System.out.printf(
+                "entries: scanned in %.0f s%n", times.run(mount.path(), "test $(du -a names | wc -l) -gt " + names));
         String label = String.format(Locale.ROOT, "mount memory after scanning %,d entries; initially ", names);
-        times.megabytes(label + before / 1_000_000 + " MB",
-                mount.process().status().residentBytes(), MAX_MEGABYTES);
+        times.megabytes(
+                label + before / 1_000_000 + " MB", mount.process().status().residentBytes(), MAX_MEGABYTES);
     }
 }

@@ -43,7 +43,8 @@ final class MountedLargeFile {
      *
      * @param sftp a shell command that executes SFTP commands from standard input
      */
-    void measure(InetSocketAddress filer, InetSocketAddress webdav, String sftp, int rounds) throws IOException, InterruptedException {
+    void measure(InetSocketAddress filer, InetSocketAddress webdav, String sftp, int rounds)
+            throws IOException, InterruptedException {
         ProtocolTimes up = new ProtocolTimes();
         ProtocolTimes down = new ProtocolTimes();
         write(directory.resolve("large"));

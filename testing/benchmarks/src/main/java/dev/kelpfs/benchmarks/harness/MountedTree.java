@@ -52,9 +52,11 @@ final class MountedTree {
             Files.setLastModifiedTime(local, Files.getLastModifiedTime(directory.resolve("writer/tree/" + name(i))));
         }
         times.run(directory, "git init -q --bare tree.git && " + GIT + "tree add -A");
-        List<List<Double>> seconds = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        List<List<Double>> seconds =
+                List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         times.run(directory, GIT + "writer/tree diff-files --quiet");
-        List<String> lines = List.of(GIT + "tree status", GIT + "writer/tree status", "du -s tree", "du -s writer/tree");
+        List<String> lines =
+                List.of(GIT + "tree status", GIT + "writer/tree status", "du -s tree", "du -s writer/tree");
         for (String line : lines) times.run(directory, line);
         for (int round = 0; round < rounds; round++) {
             for (int i = 0; i < lines.size(); i++) seconds.get(i).add(times.run(directory, lines.get(i)));
@@ -69,7 +71,8 @@ final class MountedTree {
         return "d" + number / FILES_PER_DIRECTORY + "/f" + number;
     }
 
-    private static void store(HttpFiles http, InetSocketAddress filer, byte[] content) throws IOException, InterruptedException {
+    private static void store(HttpFiles http, InetSocketAddress filer, byte[] content)
+            throws IOException, InterruptedException {
         try (ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS)) {
             List<Future<?>> parts = new ArrayList<>();
             for (int thread = 0; thread < CONNECTIONS; thread++) {

@@ -33,16 +33,27 @@ final class Nginx implements AutoCloseable {
         files = Files.createDirectories(directory.resolve("nginx-files"));
         Path scratch = Files.createDirectories(directory.resolve("nginx-scratch"));
         Path settings = Files.writeString(directory.resolve("nginx.conf"), settings(scratch));
-        process = ManagedProcess.start(ProcessPlan.of("nginx", directory.path(), List.of(
-                executable.toString(), "-p", directory.path().toString(), "-e", scratch.resolve("error.log").toString(), "-c",
-                settings.toString())));
+        process = ManagedProcess.start(ProcessPlan.of(
+                "nginx",
+                directory.path(),
+                List.of(
+                        executable.toString(),
+                        "-p",
+                        directory.path().toString(),
+                        "-e",
+                        scratch.resolve("error.log").toString(),
+                        "-c",
+                        settings.toString())));
         process.awaitUntil("nginx is listening", STARTUP_TIMEOUT, this::canConnect);
     }
 
     /** Returns the nginx executable, if it is installed. */
     static Optional<Path> find() {
         String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
-        return Stream.of(path.split(File.pathSeparator)).map(entry -> Path.of(entry, "nginx")).filter(Files::isExecutable).findFirst();
+        return Stream.of(path.split(File.pathSeparator))
+                .map(entry -> Path.of(entry, "nginx"))
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     private String settings(Path scratch) {

@@ -1,7 +1,7 @@
 package dev.kelpfs.benchmarks.harness;
 
-import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.BuiltInLoad;
+import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.core.Ticker;
@@ -62,15 +62,24 @@ public final class NginxHarness {
         }
         harness.measure(executable);
         System.out.println("\n" + harness.render());
-        System.exit(harness.samples.values().stream().flatMap(List::stream).anyMatch(each -> each.load().failures() > 0) ? 1 : 0);
+        System.exit(
+                harness.samples.values().stream()
+                                .flatMap(List::stream)
+                                .anyMatch(each -> each.load().failures() > 0)
+                        ? 1
+                        : 0);
     }
 
     private void measure(Path executable) throws Exception {
-        try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-nginx");
+        try (HttpFiles http = new HttpFiles();
+                TestDirectory directory = TestDirectory.create("bench-nginx");
                 MeasuredServers servers = MeasuredServers.start(http, options.weed(), directory);
                 Nginx nginx = new Nginx(executable, directory)) {
-            LoadGenerator load = options.ownLoad() ? new BuiltInLoad(ticker)
-                    : WrkLoad.find(directory.path()).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
+            LoadGenerator load = options.ownLoad()
+                    ? new BuiltInLoad(ticker)
+                    : WrkLoad.find(directory.path())
+                            .<LoadGenerator>map(wrk -> wrk)
+                            .orElseGet(() -> new BuiltInLoad(ticker));
             TargetFiles targets = new TargetFiles(http, servers.master().address(), seed.random());
             Path stored = directory.resolve("stored");
             targets.store(stored, FILES, content);
@@ -97,7 +106,13 @@ public final class NginxHarness {
     }
 
     private Workload put(InetSocketAddress server, Path targets) {
-        return new Workload(server, "PUT", targets, Workload.Order.SEQUENTIAL, List.of("Content-Type: application/octet-stream"), content);
+        return new Workload(
+                server,
+                "PUT",
+                targets,
+                Workload.Order.SEQUENTIAL,
+                List.of("Content-Type: application/octet-stream"),
+                content);
     }
 
     private void run(int round, String name, Workload workload, LoadGenerator load, Duration time)
@@ -126,7 +141,8 @@ public final class NginxHarness {
         samples.forEach((name, all) -> {
             double perSecond = Medians.of(all, Sample::perSecond);
             List<Sample> peer = samples.get(name + ", nginx");
-            long failed = all.stream().mapToLong(sample -> sample.load().failures()).sum();
+            long failed =
+                    all.stream().mapToLong(sample -> sample.load().failures()).sum();
             table.row(
                     name,
                     text("%,.0f/s", perSecond),

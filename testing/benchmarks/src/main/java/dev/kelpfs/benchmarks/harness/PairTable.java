@@ -47,11 +47,15 @@ final class PairTable {
 
     /** Returns the number of failed requests. */
     long failures() {
-        return pairs.values().stream().flatMap(List::stream).mapToLong(Pair::failures).sum();
+        return pairs.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(Pair::failures)
+                .sum();
     }
 
     String render(HarnessOptions options) {
-        MarkdownTable table = new MarkdownTable("", "candidate", "baseline", "ratio", "CPU µs candidate", "CPU µs baseline", "ratio", "");
+        MarkdownTable table = new MarkdownTable(
+                "", "candidate", "baseline", "ratio", "CPU µs candidate", "CPU µs baseline", "ratio", "");
         pairs.forEach((title, all) -> {
             long failed = all.stream().mapToLong(Pair::failures).sum();
             table.row(
@@ -64,8 +68,8 @@ final class PairTable {
                     text("%.2f", Medians.of(all, Pair::cpuRatio)),
                     failed > 0 ? failed + " FAILED" : "");
         });
-        return "medians of " + options.rounds() + " pairs of " + options.seconds() + " s, " + options.connections() + " connections\n\n"
-                + table.render();
+        return "medians of " + options.rounds() + " pairs of " + options.seconds() + " s, " + options.connections()
+                + " connections\n\n" + table.render();
     }
 
     private static String text(String format, double value) {

@@ -36,14 +36,16 @@ public final class PairsHarness {
         try {
             options = HarnessOptions.parse(arguments.toArray(String[]::new));
             if (options.against().isEmpty()) {
-                throw new IllegalArgumentException("missing -against=<launcher of the other checkout>, for example -against=../before/weed");
+                throw new IllegalArgumentException(
+                        "missing -against=<launcher of the other checkout>, for example -against=../before/weed");
             }
         } catch (IllegalArgumentException usageError) {
             System.err.println(usageError.getMessage());
             System.exit(2);
             return;
         }
-        PairTable table = isFilerBenchmark ? new FilerPairs(options, seed).measure() : measure(options, seed.bytes(FILE_BYTES));
+        PairTable table =
+                isFilerBenchmark ? new FilerPairs(options, seed).measure() : measure(options, seed.bytes(FILE_BYTES));
         System.out.println("\n" + table.render(options));
         System.exit(table.failures() == 0 ? 0 : 1);
     }
@@ -51,10 +53,12 @@ public final class PairsHarness {
     /** Runs the by-id workloads. The ceiling server is identical on both sides, so it shows the noise level. */
     private static PairTable measure(HarnessOptions options, byte[] content) throws IOException, InterruptedException {
         PairTable table = new PairTable();
-        try (HttpFiles http = new HttpFiles(); TestDirectory candidateDirectory = TestDirectory.create("here");
+        try (HttpFiles http = new HttpFiles();
+                TestDirectory candidateDirectory = TestDirectory.create("here");
                 TestDirectory baselineDirectory = TestDirectory.create("there");
                 MeasuredServers candidate = MeasuredServers.start(http, options.weed(), candidateDirectory);
-                MeasuredServers baseline = MeasuredServers.start(http, options.against().orElseThrow(), baselineDirectory)) {
+                MeasuredServers baseline =
+                        MeasuredServers.start(http, options.against().orElseThrow(), baselineDirectory)) {
             LoadGenerator load = Harness.generator(options, Ticker.system(), candidateDirectory.path());
             SmallFileLoads first = loads(http, candidate, load, options, candidateDirectory.path(), content);
             SmallFileLoads second = loads(http, baseline, load, options, baselineDirectory.path(), content);
@@ -70,7 +74,12 @@ public final class PairsHarness {
     }
 
     private static SmallFileLoads loads(
-            HttpFiles http, MeasuredServers servers, LoadGenerator load, HarnessOptions options, Path directory, byte[] content)
+            HttpFiles http,
+            MeasuredServers servers,
+            LoadGenerator load,
+            HarnessOptions options,
+            Path directory,
+            byte[] content)
             throws IOException, InterruptedException {
         Path targets = Files.createDirectories(directory.resolve("targets"));
         return SmallFileLoads.prepare(http, servers, load, options.connections(), targets, content);

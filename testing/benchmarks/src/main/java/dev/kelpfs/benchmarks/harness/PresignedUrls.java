@@ -21,7 +21,8 @@ import javax.crypto.spec.SecretKeySpec;
  * <p>Source: docs/protocol/s3.md, Signatures.
  */
 final class PresignedUrls {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
     private static final int DATE_DIGITS = 8;
 
@@ -37,8 +38,17 @@ final class PresignedUrls {
         time = TIME.format(now);
         String date = time.substring(0, DATE_DIGITS);
         scope = date + "/us-east-1/s3/aws4_request";
-        common = Map.of("X-Amz-Algorithm", ALGORITHM, "X-Amz-Credential", accessKey + "/" + scope, "X-Amz-Date", time,
-                "X-Amz-Expires", "86400", "X-Amz-SignedHeaders", "host");
+        common = Map.of(
+                "X-Amz-Algorithm",
+                ALGORITHM,
+                "X-Amz-Credential",
+                accessKey + "/" + scope,
+                "X-Amz-Date",
+                time,
+                "X-Amz-Expires",
+                "86400",
+                "X-Amz-SignedHeaders",
+                "host");
         try {
             byte[] key = ("AWS4" + secretKey).getBytes(StandardCharsets.US_ASCII);
             for (String part : new String[] {date, "us-east-1", "s3", "aws4_request"}) {
@@ -75,14 +85,21 @@ final class PresignedUrls {
         Map<String, String> sorted = new TreeMap<>(common);
         sorted.putAll(parameters);
         StringBuilder query = new StringBuilder();
-        sorted.forEach((name, value) -> query.append(query.isEmpty() ? "" : "&").append(name).append('=').append(encode(value)));
+        sorted.forEach((name, value) -> query.append(query.isEmpty() ? "" : "&")
+                .append(name)
+                .append('=')
+                .append(encode(value)));
         String canonical = method + "\n" + path + "\n" + query + "\nhost:" + host + "\n\nhost\nUNSIGNED-PAYLOAD";
-        String text = ALGORITHM + "\n" + time + "\n" + scope + "\n" + hex(hash.digest(canonical.getBytes(StandardCharsets.US_ASCII)));
+        String text = ALGORITHM + "\n" + time + "\n" + scope + "\n"
+                + hex(hash.digest(canonical.getBytes(StandardCharsets.US_ASCII)));
         return path + "?" + query + "&X-Amz-Signature=" + hex(signer.doFinal(text.getBytes(StandardCharsets.US_ASCII)));
     }
 
     private static String encode(String value) {
-        return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20").replace("*", "%2A").replace("%7E", "~");
+        return URLEncoder.encode(value, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~");
     }
 
     private static String hex(byte[] bytes) {

@@ -34,12 +34,24 @@ public final class RepairHarness {
     private String measure(RoundsOptions options, Ticker ticker) throws IOException, InterruptedException {
         System.out.println("copying a 1 GiB volume");
         List<VolumeCopies.Times> copies = VolumeCopies.measure(options.weed(), options.rounds(), ticker);
-        row("1 GiB as a gRPC stream, not stored", "%.2f s", copies.stream().map(VolumeCopies.Times::stream).toList(), "", false);
-        row("1 GiB volume, copied and verified", "%.2f s", copies.stream().map(VolumeCopies.Times::copy).toList(), "", false);
-        List<Double> shares = copies.stream().map(times -> times.stream() / times.copy()).toList();
+        row(
+                "1 GiB as a gRPC stream, not stored",
+                "%.2f s",
+                copies.stream().map(VolumeCopies.Times::stream).toList(),
+                "",
+                false);
+        row(
+                "1 GiB volume, copied and verified",
+                "%.2f s",
+                copies.stream().map(VolumeCopies.Times::copy).toList(),
+                "",
+                false);
+        List<Double> shares =
+                copies.stream().map(times -> times.stream() / times.copy()).toList();
         row("  speed relative to the stream", "%.2f", shares, ">= " + MIN_COPY_RATIO, median(shares) < MIN_COPY_RATIO);
 
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + options.rounds() + " rounds\n\n" + table.render();
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + options.rounds() + " rounds\n\n"
+                + table.render();
     }
 
     private static double median(List<Double> values) {
@@ -47,9 +59,18 @@ public final class RepairHarness {
     }
 
     private void row(String name, String format, List<Double> values, String target, boolean missed) {
-        table.row(name, String.format(Locale.ROOT, format, median(values)),
-                String.format(Locale.ROOT, format, values.stream().mapToDouble(value -> value).min().orElseThrow()),
-                String.format(Locale.ROOT, format, values.stream().mapToDouble(value -> value).max().orElseThrow()),
-                target, missed ? "MISSED" : "");
+        table.row(
+                name,
+                String.format(Locale.ROOT, format, median(values)),
+                String.format(
+                        Locale.ROOT,
+                        format,
+                        values.stream().mapToDouble(value -> value).min().orElseThrow()),
+                String.format(
+                        Locale.ROOT,
+                        format,
+                        values.stream().mapToDouble(value -> value).max().orElseThrow()),
+                target,
+                missed ? "MISSED" : "");
     }
 }

@@ -67,7 +67,10 @@ final class ReplicaServers implements AutoCloseable {
     }
 
     private Process startVolume(String name) {
-        return start("volume", "-dir=" + directory.resolve(name), "-max=30",
+        return start(
+                "volume",
+                "-dir=" + directory.resolve(name),
+                "-max=30",
                 "-mserver=" + HttpFiles.hostPort(master.address()));
     }
 
@@ -75,9 +78,10 @@ final class ReplicaServers implements AutoCloseable {
         PortPair ports = PortPair.reserve();
         open.push(ports);
         InetSocketAddress address = new InetSocketAddress(HOST, ports.http());
-        ManagedProcess process = ManagedProcess.start(ProcessPlan.of(command + "-" + ports.http(), directory.path(),
-                        List.of(weed.toString()))
-                .withArguments(command, "-ip=" + HOST, "-port=" + ports.http()).withArguments(arguments));
+        ManagedProcess process = ManagedProcess.start(
+                ProcessPlan.of(command + "-" + ports.http(), directory.path(), List.of(weed.toString()))
+                        .withArguments(command, "-ip=" + HOST, "-port=" + ports.http())
+                        .withArguments(arguments));
         open.push(process);
         return new Process(process, address);
     }

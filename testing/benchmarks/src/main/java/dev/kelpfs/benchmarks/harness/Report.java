@@ -23,14 +23,23 @@ record Report(String title, Map<LoadKind, List<Sample>> samples, List<Duration> 
 
     /** Returns the number of failed requests across all rounds. */
     long failures() {
-        return samples.values().stream().flatMap(List::stream).mapToLong(sample -> sample.load().failures()).sum();
+        return samples.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(sample -> sample.load().failures())
+                .sum();
     }
 
     String render() {
-        MarkdownTable table = new MarkdownTable("", "median", "vs. ceiling", "required", "goal", "CPU µs/request", "p50 ms", "p99 ms", "");
+        MarkdownTable table = new MarkdownTable(
+                "", "median", "vs. ceiling", "required", "goal", "CPU µs/request", "p50 ms", "p99 ms", "");
         double ceiling = Medians.of(requireNonNull(samples.get(LoadKind.CEILING)), Sample::perSecond);
         for (LoadKind kind : LoadKind.values()) rate(table, kind, ceiling);
-        time(table, "startup: empty directory to first stored file", Medians.of(starts, Duration::toMillis) / 1000, 1.2, 0.8);
+        time(
+                table,
+                "startup: empty directory to first stored file",
+                Medians.of(starts, Duration::toMillis) / 1000,
+                1.2,
+                0.8);
         memory(table, "memory: volume server, idle", memory.volumeIdle(), 160);
         memory(table, "memory: volume server, peak under load", memory.volumePeak(), 280);
         memory(table, "memory: master, idle", memory.masterIdle(), 200);
@@ -57,12 +66,28 @@ record Report(String title, Map<LoadKind, List<Sample>> samples, List<Duration> 
     }
 
     private static void time(MarkdownTable table, String name, double seconds, double limit, double goal) {
-        table.row(name, text("%.2f s", seconds), "", text("%.1f s", limit), text("%.1f s", goal), "", "", "",
+        table.row(
+                name,
+                text("%.2f s", seconds),
+                "",
+                text("%.1f s", limit),
+                text("%.1f s", goal),
+                "",
+                "",
+                "",
                 verdict(seconds <= limit));
     }
 
     private static void memory(MarkdownTable table, String name, long bytes, int limit) {
-        table.row(name, text("%.0f MB", bytes / DECIMAL_MEGABYTE), "", limit + " MB", "", "", "", "",
+        table.row(
+                name,
+                text("%.0f MB", bytes / DECIMAL_MEGABYTE),
+                "",
+                limit + " MB",
+                "",
+                "",
+                "",
+                "",
                 verdict(bytes <= limit * DECIMAL_MEGABYTE));
     }
 

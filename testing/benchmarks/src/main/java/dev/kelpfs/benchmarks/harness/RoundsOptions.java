@@ -19,9 +19,12 @@ public record RoundsOptions(Path weed, int rounds) {
         Path weed = Path.of("./weed");
         int rounds = DEFAULT_ROUNDS;
         for (String argument : arguments) {
-            if (argument.matches("-rounds=[1-9][0-9]?")) rounds = Integer.parseInt(argument.substring("-rounds=".length()));
+            if (argument.matches("-rounds=[1-9][0-9]?"))
+                rounds = Integer.parseInt(argument.substring("-rounds=".length()));
             else if (argument.startsWith("-weed=")) weed = Path.of(argument.substring("-weed=".length()));
-            else throw new IllegalArgumentException("invalid argument \"" + argument + "\"\nusage: bench " + name + " [-rounds=1 to 99]");
+            else
+                throw new IllegalArgumentException(
+                        "invalid argument \"" + argument + "\"\nusage: bench " + name + " [-rounds=1 to 99]");
         }
         return new RoundsOptions(weed.toAbsolutePath().normalize(), rounds);
     }

@@ -58,7 +58,8 @@ public final class S3Harness {
             List<String> arguments = new ArrayList<>(List.of(args));
             boolean isShort = arguments.remove("short");
             if (isShort) arguments.addAll(0, List.of("-rounds=1", "-seconds=1"));
-            harness = new S3Harness(HarnessOptions.parse(arguments.toArray(String[]::new)), isShort ? S3Scale.SHORT : S3Scale.FULL);
+            harness = new S3Harness(
+                    HarnessOptions.parse(arguments.toArray(String[]::new)), isShort ? S3Scale.SHORT : S3Scale.FULL);
         } catch (IllegalArgumentException usageError) {
             System.err.println(usageError.getMessage());
             System.exit(2);
@@ -70,7 +71,8 @@ public final class S3Harness {
     }
 
     private void measure() throws IOException, InterruptedException {
-        try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-s3");
+        try (HttpFiles http = new HttpFiles();
+                TestDirectory directory = TestDirectory.create("bench-s3");
                 S3Servers servers = new S3Servers(http, options.weed(), directory);
                 S3Requests kelp = requests(servers.gateway())) {
             LoadGenerator load = Harness.generator(options, ticker, directory.path());
@@ -82,11 +84,16 @@ public final class S3Harness {
     }
 
     private S3Requests requests(InetSocketAddress server) {
-        PresignedUrls urls = new PresignedUrls(server, S3Servers.ACCESS_KEY, S3Servers.SECRET_KEY, InstantSource.system().instant());
+        PresignedUrls urls = new PresignedUrls(
+                server,
+                S3Servers.ACCESS_KEY,
+                S3Servers.SECRET_KEY,
+                InstantSource.system().instant());
         return new S3Requests(server, urls, seed.random());
     }
 
-    private void smallObjects(HttpFiles http, S3Servers servers, S3Requests kelp, LoadGenerator load, TestDirectory directory)
+    private void smallObjects(
+            HttpFiles http, S3Servers servers, S3Requests kelp, LoadGenerator load, TestDirectory directory)
             throws IOException, InterruptedException {
         TargetFiles ids = new TargetFiles(http, servers.master(), seed.random());
         Path storedIds = directory.resolve("stored-ids");
@@ -94,7 +101,8 @@ public final class S3Harness {
         Path assign = Files.writeString(directory.resolve("assign"), "/dir/assign\n");
         Path storedKeys = storeObjects(kelp, directory.resolve("stored-keys"));
         Optional<Path> executable = options.against().or(S3Servers::findMinio);
-        if (executable.isEmpty()) System.out.println("skipping MinIO: minio executable not found; specify it with -against=<path>");
+        if (executable.isEmpty())
+            System.out.println("skipping MinIO: minio executable not found; specify it with -against=<path>");
         S3Requests minio = executable.isEmpty() ? null : requests(servers.startMinio(executable.get()));
         Path storedAtMinio = minio == null ? null : storeObjects(minio, directory.resolve("stored-minio"));
         Path fresh = directory.resolve("fresh");
@@ -113,7 +121,12 @@ public final class S3Harness {
                 run(isMeasured, S3Results.Load.PUT, write(kelp.server(), "PUT", fresh), load, time);
             }
             if (minio == null) continue;
-            run(isMeasured, S3Results.Load.GET_MINIO, Workload.get(minio.server(), requireNonNull(storedAtMinio)), load, time);
+            run(
+                    isMeasured,
+                    S3Results.Load.GET_MINIO,
+                    Workload.get(minio.server(), requireNonNull(storedAtMinio)),
+                    load,
+                    time);
             minio.write(fresh, "PUT", minio.newNames(BUCKET, count));
             run(isMeasured, S3Results.Load.PUT_MINIO, write(minio.server(), "PUT", fresh), load, time);
         }
@@ -131,7 +144,12 @@ public final class S3Harness {
     private Workload write(InetSocketAddress server, String method, Path targets) {
         BackedMemory.preTouch((long) scale.freshPerSecond() * FILE_BYTES);
         return new Workload(
-                server, method, targets, Workload.Order.SEQUENTIAL, List.of("Content-Type: application/octet-stream"), content);
+                server,
+                method,
+                targets,
+                Workload.Order.SEQUENTIAL,
+                List.of("Content-Type: application/octet-stream"),
+                content);
     }
 
     private void run(boolean isMeasured, S3Results.Load kind, Workload workload, LoadGenerator load, Duration time)
@@ -141,19 +159,29 @@ public final class S3Harness {
     }
 
     /** Alternates between transferring 1 GiB through the gateway and 64 MiB by file id, each over one connection. */
-    private void largeObject(HttpFiles http, S3Servers servers, S3Requests kelp) throws IOException, InterruptedException {
+    private void largeObject(HttpFiles http, S3Servers servers, S3Requests kelp)
+            throws IOException, InterruptedException {
         System.out.println("large objects");
-        ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES).put(seed.bytes(PIECE_BYTES)).flip();
+        ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES)
+                .put(seed.bytes(PIECE_BYTES))
+                .flip();
         String object = "/" + BUCKET + "/large";
-        try (LargeTransfer byId = new LargeTransfer(servers.volume()); LargeTransfer byKey = new LargeTransfer(servers.gateway())) {
+        try (LargeTransfer byId = new LargeTransfer(servers.volume());
+                LargeTransfer byKey = new LargeTransfer(servers.gateway())) {
             for (int round = 0; round <= options.rounds(); round++) {
                 boolean isMeasured = round > 0;
                 FileId id = http.assign(servers.master(), 1).first();
                 time(isMeasured, S3Results.Transfer.PUT_BY_ID, 1, () -> byId.put("/" + id, piece));
                 time(isMeasured, S3Results.Transfer.GET_BY_ID, 1, () -> expect(byId.get("/" + id), PIECE_BYTES));
-                time(isMeasured, S3Results.Transfer.PUT, scale.pieces(),
+                time(
+                        isMeasured,
+                        S3Results.Transfer.PUT,
+                        scale.pieces(),
                         () -> byKey.put(kelp.target("PUT", object), piece, scale.pieces(), "200"));
-                time(isMeasured, S3Results.Transfer.GET, scale.pieces(),
+                time(
+                        isMeasured,
+                        S3Results.Transfer.GET,
+                        scale.pieces(),
                         () -> expect(byKey.get(kelp.target("GET", object)), (long) scale.pieces() * PIECE_BYTES));
             }
         }
@@ -163,10 +191,16 @@ public final class S3Harness {
         if (bytes != expected) throw new IOException("expected " + expected + " bytes, got " + bytes);
     }
 
-    private void time(boolean isMeasured, S3Results.Transfer kind, int pieces, Work work) throws IOException, InterruptedException {
+    private void time(boolean isMeasured, S3Results.Transfer kind, int pieces, Work work)
+            throws IOException, InterruptedException {
         long startNanos = ticker.nanos();
         work.run();
-        if (isMeasured) results.add(kind, (double) pieces * (PIECE_BYTES >> 20) / (ticker.since(startNanos).toNanos() / 1e9));
+        if (isMeasured)
+            results.add(
+                    kind,
+                    (double) pieces
+                            * (PIECE_BYTES >> 20)
+                            / (ticker.since(startNanos).toNanos() / 1e9));
     }
 
     private void listing(S3Requests kelp) throws IOException, InterruptedException {
@@ -176,7 +210,8 @@ public final class S3Harness {
         for (int round = 0; round <= options.rounds(); round++) {
             long startNanos = ticker.nanos();
             int keys = kelp.list(LISTED);
-            if (keys != scale.listedKeys()) throw new IOException("listed " + keys + " of " + scale.listedKeys() + " keys");
+            if (keys != scale.listedKeys())
+                throw new IOException("listed " + keys + " of " + scale.listedKeys() + " keys");
             if (round > 0) results.addListing(ticker.since(startNanos));
         }
     }
@@ -187,7 +222,8 @@ public final class S3Harness {
         kelp.store(List.of(object), content);
         Thread.sleep(SETTLE_TIME);
         long before = servers.kelp().status().residentBytes();
-        try (IdleClients clients = IdleClients.open(servers.gateway(), scale.idleClients(), kelp.target("GET", object), FILE_BYTES)) {
+        try (IdleClients clients =
+                IdleClients.open(servers.gateway(), scale.idleClients(), kelp.target("GET", object), FILE_BYTES)) {
             Thread.sleep(SETTLE_TIME);
             results.setIdleClients(clients.count(), servers.kelp().status().residentBytes() - before);
         }

@@ -34,7 +34,10 @@ final class S3Requests implements AutoCloseable {
     private static final int STORING_THREADS = 32;
     private static final int PER_FOLDER = 1000;
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(TIMEOUT)
+            .build();
     private final InetSocketAddress server;
     private final PresignedUrls urls;
     private final RandomGenerator random;
@@ -87,12 +90,13 @@ final class S3Requests implements AutoCloseable {
 
     /** Stores objects with identical content. */
     void store(List<String> names, byte[] content) throws IOException, InterruptedException {
-        List<String> targets = names.stream().map(name -> urls.target("PUT", name)).toList();
+        List<String> targets =
+                names.stream().map(name -> urls.target("PUT", name)).toList();
         try (ExecutorService threads = Executors.newFixedThreadPool(STORING_THREADS)) {
             List<Future<?>> parts = new ArrayList<>();
             for (int t = 0; t < STORING_THREADS; t++) {
-                List<String> share = targets.subList(
-                        (int) ((long) targets.size() * t / STORING_THREADS), (int) ((long) targets.size() * (t + 1) / STORING_THREADS));
+                List<String> share = targets.subList((int) ((long) targets.size() * t / STORING_THREADS), (int)
+                        ((long) targets.size() * (t + 1) / STORING_THREADS));
                 parts.add(threads.submit(() -> {
                     for (String target : share) send("PUT", target, content);
                     return null;
@@ -118,19 +122,26 @@ final class S3Requests implements AutoCloseable {
             for (int at = page.indexOf("<Key>"); at >= 0; at = page.indexOf("<Key>", at + 1)) keys++;
             int token = page.indexOf("<NextContinuationToken>");
             if (token < 0) return keys;
-            parameters.put("continuation-token",
-                    page.substring(token + "<NextContinuationToken>".length(), page.indexOf("</NextContinuationToken>")));
+            parameters.put(
+                    "continuation-token",
+                    page.substring(
+                            token + "<NextContinuationToken>".length(), page.indexOf("</NextContinuationToken>")));
         }
     }
 
     private String send(String method, String target, byte[] body) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + HttpFiles.hostPort(server) + target))
                 .timeout(TIMEOUT)
-                .method(method, body.length == 0 ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofByteArray(body))
+                .method(
+                        method,
+                        body.length == 0
+                                ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofByteArray(body))
                 .build();
         HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
         if (response.statusCode() == 200) return response.body();
-        throw new IOException(method + " " + request.uri().getPath() + " returned " + response.statusCode() + " " + response.body());
+        throw new IOException(
+                method + " " + request.uri().getPath() + " returned " + response.statusCode() + " " + response.body());
     }
 
     @Override

@@ -89,7 +89,10 @@ final class S3Results {
 
     /** Returns the number of failed requests. */
     long failures() {
-        return samples.values().stream().flatMap(List::stream).mapToLong(sample -> sample.load().failures()).sum();
+        return samples.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(sample -> sample.load().failures())
+                .sum();
     }
 
     String render() {
@@ -103,7 +106,9 @@ final class S3Results {
                 text("%,.0f/s", perSecond(kind)),
                 text("%.2f", Medians.of(all, Sample::p50Millis)),
                 text("%.2f", Medians.of(all, Sample::p99Millis)),
-                Long.toString(all.stream().mapToLong(sample -> sample.load().failures()).sum())));
+                Long.toString(all.stream()
+                        .mapToLong(sample -> sample.load().failures())
+                        .sum())));
         return table.render();
     }
 
@@ -121,10 +126,16 @@ final class S3Results {
         share(table, large("PUT"), rate(Transfer.PUT) / rate(Transfer.PUT_BY_ID), MIN_LARGE_SHARE);
         share(table, large("GET"), rate(Transfer.GET) / rate(Transfer.GET_BY_ID), MIN_LARGE_SHARE);
         double seconds = Medians.of(listingSeconds, Double::doubleValue);
-        table.row(text("%,.0f objects listed", scale.listedKeys()), text("%.2f s", seconds), "at most 2 s",
+        table.row(
+                text("%,.0f objects listed", scale.listedKeys()),
+                text("%.2f s", seconds),
+                "at most 2 s",
                 verdict(seconds <= MAX_LISTING_SECONDS));
         double megabytes = idleBytes / 1e6;
-        table.row(text("memory for %,.0f idle clients", idleClients), text("%.0f MB", megabytes), "at most 50 MB",
+        table.row(
+                text("memory for %,.0f idle clients", idleClients),
+                text("%.0f MB", megabytes),
+                "at most 50 MB",
                 verdict(megabytes <= MAX_IDLE_MEGABYTES));
         return table.render();
     }
@@ -142,7 +153,11 @@ final class S3Results {
     }
 
     private static void share(MarkdownTable table, String name, double share, double minShare) {
-        table.row(name, text("%.0f %%", 100 * share), text("at least %.0f %%", 100 * minShare), verdict(share >= minShare));
+        table.row(
+                name,
+                text("%.0f %%", 100 * share),
+                text("at least %.0f %%", 100 * minShare),
+                verdict(share >= minShare));
     }
 
     private static void speedup(MarkdownTable table, String name, double speedup) {

@@ -13,7 +13,8 @@ import java.time.Duration;
  * @param putWarmUps number of warm-up periods for object writes, whose long code path takes a minute to JIT-compile
  *     when the JVM shares two cores with the load generator
  */
-record S3Scale(int objects, int freshPerSecond, int pieces, int listedKeys, int idleClients, Duration warmUp, int putWarmUps) {
+record S3Scale(
+        int objects, int freshPerSecond, int pieces, int listedKeys, int idleClients, Duration warmUp, int putWarmUps) {
     static final S3Scale FULL = new S3Scale(20_000, 40_000, 16, 100_000, 1000, Duration.ofSeconds(8), 7);
     /** One-minute smoke test. Its results are not meaningful. */
     static final S3Scale SHORT = new S3Scale(500, 10_000, 2, 3000, 100, Duration.ofSeconds(1), 1);

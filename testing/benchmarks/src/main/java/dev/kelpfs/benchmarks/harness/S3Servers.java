@@ -45,10 +45,19 @@ final class S3Servers implements AutoCloseable {
         volume = reserve();
         filer = reserve();
         gateway = reserve();
-        kelp = run(ProcessPlan.of("server", directory.path(), List.of(
-                        weed.toString(), "server", "-s3", "-ip=" + HOST, "-dir=" + directory.resolve("data"),
-                        "-master.port=" + master.getPort(), "-volume.port=" + volume.getPort(), "-filer.port=" + filer.getPort(),
-                        "-s3.port=" + gateway.getPort()))
+        kelp = run(ProcessPlan.of(
+                        "server",
+                        directory.path(),
+                        List.of(
+                                weed.toString(),
+                                "server",
+                                "-s3",
+                                "-ip=" + HOST,
+                                "-dir=" + directory.resolve("data"),
+                                "-master.port=" + master.getPort(),
+                                "-volume.port=" + volume.getPort(),
+                                "-filer.port=" + filer.getPort(),
+                                "-s3.port=" + gateway.getPort()))
                 .withArguments(flags)
                 .withEnvironment("AWS_ACCESS_KEY_ID", ACCESS_KEY)
                 .withEnvironment("AWS_SECRET_ACCESS_KEY", SECRET_KEY));
@@ -63,7 +72,9 @@ final class S3Servers implements AutoCloseable {
         String path = System.getenv().getOrDefault("PATH", "");
         String go = System.getenv().getOrDefault("GOPATH", System.getProperty("user.home") + "/go");
         return Stream.concat(Stream.of(path.split(File.pathSeparator)), Stream.of(go + "/bin"))
-                .map(entry -> Path.of(entry, "minio")).filter(Files::isExecutable).findFirst();
+                .map(entry -> Path.of(entry, "minio"))
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     /**
@@ -73,9 +84,15 @@ final class S3Servers implements AutoCloseable {
      */
     InetSocketAddress startMinio(Path executable) throws InterruptedException {
         InetSocketAddress address = reserve();
-        ManagedProcess minio = run(ProcessPlan.of("minio", directory.path(), List.of(
-                        executable.toString(), "server", directory.resolve("minio-data").toString(), "--address",
-                        HttpFiles.hostPort(address)))
+        ManagedProcess minio = run(ProcessPlan.of(
+                        "minio",
+                        directory.path(),
+                        List.of(
+                                executable.toString(),
+                                "server",
+                                directory.resolve("minio-data").toString(),
+                                "--address",
+                                HttpFiles.hostPort(address)))
                 .withEnvironment("MINIO_ROOT_USER", ACCESS_KEY)
                 .withEnvironment("MINIO_ROOT_PASSWORD", SECRET_KEY)
                 .withEnvironment("MINIO_UPDATE", "off")
@@ -114,7 +131,8 @@ final class S3Servers implements AutoCloseable {
                 failures.add(failed);
             }
         }
-        if (!failures.isEmpty()) throw new IllegalStateException("failed to release a process or port", failures.getFirst());
+        if (!failures.isEmpty())
+            throw new IllegalStateException("failed to release a process or port", failures.getFirst());
     }
 
     private InetSocketAddress reserve() {

@@ -36,16 +36,26 @@ final class SimulatedServers implements AutoCloseable {
             if (server % STREAMS_PER_CONNECTION == 0) connections.add(new RpcChannels(runtime));
             String host = "10.1.0." + (1 + server / SERVERS_PER_HOST);
             int port = FIRST_PORT + server % SERVERS_PER_HOST;
-            Heartbeat.Builder name = Heartbeat.newBuilder().setIp(host).setPort(port).setGrpcPort(port + ServerAddress.GRPC_PORT_OFFSET)
-                    .setPublicUrl(host + ":" + port).setId(host + ":" + port);
-            Heartbeat.Builder all = name.clone().setRack("rack" + server % 10).setHasNoEcShards(true)
+            Heartbeat.Builder name = Heartbeat.newBuilder()
+                    .setIp(host)
+                    .setPort(port)
+                    .setGrpcPort(port + ServerAddress.GRPC_PORT_OFFSET)
+                    .setPublicUrl(host + ":" + port)
+                    .setId(host + ":" + port);
+            Heartbeat.Builder all = name.clone()
+                    .setRack("rack" + server % 10)
+                    .setHasNoEcShards(true)
                     .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(volumesEach + 1));
             for (int i = 0; i < volumesEach; i++) {
                 all.addVolumes(VolumeInformationMessage.newBuilder()
-                        .setId(1 + server * volumesEach + i).setSize(1 << 20).setFileCount(1).setVersion(RECORD_VERSION));
+                        .setId(1 + server * volumesEach + i)
+                        .setSize(1 << 20)
+                        .setFileCount(1)
+                        .setVersion(RECORD_VERSION));
             }
-            StreamObserver<Heartbeat> stream =
-                    SeaweedGrpc.newStub(connections.getLast().to(master)).sendHeartbeat(new StreamObserver<>() {
+            StreamObserver<Heartbeat> stream = SeaweedGrpc.newStub(
+                            connections.getLast().to(master))
+                    .sendHeartbeat(new StreamObserver<>() {
                         @Override
                         public void onNext(HeartbeatResponse response) {
                             // The settings in the response matter only to real servers.

@@ -22,6 +22,7 @@ final class SmallFileLoads {
     private static final String TEXT = "text/plain";
     /** Exceeds what any of these servers can store per second, so that no id is written twice. */
     private static final int FRESH_IDS_PER_SECOND = 120_000;
+
     private static final String BOUNDARY = "kelp-bench-7f1c";
 
     private final MeasuredServers servers;
@@ -36,7 +37,12 @@ final class SmallFileLoads {
     private final Path assign;
 
     private SmallFileLoads(
-            HttpFiles http, MeasuredServers servers, LoadGenerator load, int connections, Path directory, byte[] content)
+            HttpFiles http,
+            MeasuredServers servers,
+            LoadGenerator load,
+            int connections,
+            Path directory,
+            byte[] content)
             throws IOException {
         this.servers = servers;
         this.load = load;
@@ -56,7 +62,12 @@ final class SmallFileLoads {
      * @param content the content of each file
      */
     static SmallFileLoads prepare(
-            HttpFiles http, MeasuredServers servers, LoadGenerator load, int connections, Path directory, byte[] content)
+            HttpFiles http,
+            MeasuredServers servers,
+            LoadGenerator load,
+            int connections,
+            Path directory,
+            byte[] content)
             throws IOException, InterruptedException {
         SmallFileLoads loads = ofStored(http, servers, load, connections, directory, content);
         loads.files.store(loads.stored, FILES_TO_READ, content);
@@ -66,7 +77,12 @@ final class SmallFileLoads {
 
     /** Like {@link #prepare}, but reuses any files stored earlier with the same directory. */
     static SmallFileLoads ofStored(
-            HttpFiles http, MeasuredServers servers, LoadGenerator load, int connections, Path directory, byte[] content)
+            HttpFiles http,
+            MeasuredServers servers,
+            LoadGenerator load,
+            int connections,
+            Path directory,
+            byte[] content)
             throws IOException {
         return new SmallFileLoads(http, servers, load, connections, directory, content);
     }
@@ -84,7 +100,8 @@ final class SmallFileLoads {
             case ASSIGN -> Workload.get(server.address(), assign);
             case TEXT_POST -> post(server.address(), fresh(duration), TEXT, text);
             case RAW_POST -> post(server.address(), fresh(duration), "application/octet-stream", content);
-            case MULTIPART_POST -> post(server.address(), fresh(duration), "multipart/form-data; boundary=" + BOUNDARY, multipart());
+            case MULTIPART_POST ->
+                post(server.address(), fresh(duration), "multipart/form-data; boundary=" + BOUNDARY, multipart());
         };
         Duration before = server.process().status().cpuTime();
         LoadResult result = load.run(workload, connections, duration);
@@ -109,16 +126,23 @@ final class SmallFileLoads {
         StringBuilder lines = new StringBuilder(TEXT_BYTES);
         RandomGenerator random = new Seed(2).random();
         while (lines.length() < TEXT_BYTES) {
-            lines.append("GET /shop/item/").append(random.nextInt(10_000)).append(" 200 in ").append(random.nextInt(900))
-                    .append(" ms, user ").append(random.nextInt(100_000)).append('\n');
+            lines.append("GET /shop/item/")
+                    .append(random.nextInt(10_000))
+                    .append(" 200 in ")
+                    .append(random.nextInt(900))
+                    .append(" ms, user ")
+                    .append(random.nextInt(100_000))
+                    .append('\n');
         }
         return lines.substring(0, TEXT_BYTES).getBytes(StandardCharsets.US_ASCII);
     }
 
     private byte[] multipart() {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        body.writeBytes(("--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=\"file\"; filename=\"photo.bin\"\r\n"
-                + "Content-Type: application/octet-stream\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+        body.writeBytes(
+                ("--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=\"file\"; filename=\"photo.bin\"\r\n"
+                                + "Content-Type: application/octet-stream\r\n\r\n")
+                        .getBytes(StandardCharsets.US_ASCII));
         body.writeBytes(content);
         body.writeBytes(("\r\n--" + BOUNDARY + "--\r\n").getBytes(StandardCharsets.US_ASCII));
         return body.toByteArray();

@@ -29,11 +29,19 @@ final class StartupProbe {
 
     /** Returns the time from launching {@code ./weed server} on an empty directory to the first stored file. */
     Duration startToFirstFile(byte[] content) throws IOException, InterruptedException {
-        try (TestDirectory directory = TestDirectory.create("start"); PortPair master = PortPair.reserve();
+        try (TestDirectory directory = TestDirectory.create("start");
+                PortPair master = PortPair.reserve();
                 PortPair volume = PortPair.reserve()) {
-            ProcessPlan plan = ProcessPlan.of("server", directory.path(), List.of(
-                    weed.toString(), "server", "-ip=" + HOST, "-dir=" + directory.resolve("data"),
-                    "-master.port=" + master.http(), "-volume.port=" + volume.http()));
+            ProcessPlan plan = ProcessPlan.of(
+                    "server",
+                    directory.path(),
+                    List.of(
+                            weed.toString(),
+                            "server",
+                            "-ip=" + HOST,
+                            "-dir=" + directory.resolve("data"),
+                            "-master.port=" + master.http(),
+                            "-volume.port=" + volume.http()));
             InetSocketAddress address = new InetSocketAddress(HOST, master.http());
             long start = ticker.nanos();
             try (ManagedProcess server = ManagedProcess.start(plan)) {
@@ -44,7 +52,10 @@ final class StartupProbe {
                         return ticker.since(start);
                     } catch (IOException notYet) {
                         if (ticker.since(start).compareTo(TIMEOUT) > 0 || !server.isAlive()) {
-                            throw new IOException("no file stored: " + notYet.getMessage() + "\n" + server.log().tail(), notYet);
+                            throw new IOException(
+                                    "no file stored: " + notYet.getMessage() + "\n"
+                                            + server.log().tail(),
+                                    notYet);
                         }
                     }
                     Thread.sleep(POLL_INTERVAL_MILLIS);
@@ -66,7 +77,9 @@ final class StartupProbe {
                         break;
                     }
                 }
-                if (process.awaitExit(TIMEOUT) != 0) throw new IllegalStateException("weed version: " + process.log().tail());
+                if (process.awaitExit(TIMEOUT) != 0)
+                    throw new IllegalStateException(
+                            "weed version: " + process.log().tail());
                 return peak;
             }
         }

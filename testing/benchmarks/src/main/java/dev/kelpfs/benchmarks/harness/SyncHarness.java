@@ -42,18 +42,26 @@ public final class SyncHarness {
     }
 
     private String measure(RoundsOptions options, Ticker ticker) throws IOException, InterruptedException {
-        try (TestDirectory first = TestDirectory.create("bench-sync-a"); TestDirectory second = TestDirectory.create("bench-sync-b");
+        try (TestDirectory first = TestDirectory.create("bench-sync-a");
+                TestDirectory second = TestDirectory.create("bench-sync-b");
                 HttpFiles http = new HttpFiles();
                 S3Servers a = new S3Servers(http, options.weed(), first, "-volume.allowUntrustedRemoteEndpoints");
                 S3Servers b = new S3Servers(http, options.weed(), second)) {
-            try (ManagedProcess sync = ManagedProcess.start(ProcessPlan.of("sync", first.path(), List.of(options.weed().toString(),
-                    "filer.sync", "-a=" + HttpFiles.hostPort(a.filer()), "-b=" + HttpFiles.hostPort(b.filer()))))) {
+            try (ManagedProcess sync = ManagedProcess.start(ProcessPlan.of(
+                    "sync",
+                    first.path(),
+                    List.of(
+                            options.weed().toString(),
+                            "filer.sync",
+                            "-a=" + HttpFiles.hostPort(a.filer()),
+                            "-b=" + HttpFiles.hostPort(b.filer()))))) {
                 sync(options, new SyncedFiles(http, a.filer(), b.filer(), sync, ticker));
             }
             remoteReads(options, new MountedBucketReads(options.weed(), first, a, b, ticker));
         }
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + Runtime.getRuntime().availableProcessors()
-                + " cores shared by both clusters, sync and load, " + options.rounds() + " rounds\n\n" + table.render();
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", "
+                + Runtime.getRuntime().availableProcessors() + " cores shared by both clusters, sync and load, "
+                + options.rounds() + " rounds\n\n" + table.render();
     }
 
     private void sync(RoundsOptions options, SyncedFiles files) throws IOException, InterruptedException {
@@ -67,33 +75,76 @@ public final class SyncHarness {
             bursts.add(burst);
             lags.add(lag);
         }
-        row("20,000 files of 1 KiB written to the source", "%,.0f/s", bursts.stream().map(SyncedFiles.Burst::writtenPerSecond).toList(), "",
+        row(
+                "20,000 files of 1 KiB written to the source",
+                "%,.0f/s",
+                bursts.stream().map(SyncedFiles.Burst::writtenPerSecond).toList(),
+                "",
                 value -> true);
-        row("  replicated to the target", "%,.0f/s", bursts.stream().map(SyncedFiles.Burst::arrivedPerSecond).toList(), "", value -> true);
-        row("  ratio", "%.2f", bursts.stream().map(burst -> burst.arrivedPerSecond() / burst.writtenPerSecond()).toList(),
-                ">= " + MIN_REPLICATION_RATIO, value -> value >= MIN_REPLICATION_RATIO);
-        row("max lag at a tenth of that rate", "%.2f s", lags, "<= " + MAX_LAG_SECONDS + " s", value -> value <= MAX_LAG_SECONDS);
+        row(
+                "  replicated to the target",
+                "%,.0f/s",
+                bursts.stream().map(SyncedFiles.Burst::arrivedPerSecond).toList(),
+                "",
+                value -> true);
+        row(
+                "  ratio",
+                "%.2f",
+                bursts.stream()
+                        .map(burst -> burst.arrivedPerSecond() / burst.writtenPerSecond())
+                        .toList(),
+                ">= " + MIN_REPLICATION_RATIO,
+                value -> value >= MIN_REPLICATION_RATIO);
+        row(
+                "max lag at a tenth of that rate",
+                "%.2f s",
+                lags,
+                "<= " + MAX_LAG_SECONDS + " s",
+                value -> value <= MAX_LAG_SECONDS);
     }
 
     private void remoteReads(RoundsOptions options, MountedBucketReads reads) throws IOException, InterruptedException {
         List<MountedBucketReads.Times> times = new ArrayList<>();
         for (int round = 0; round <= options.rounds(); round++) {
-            System.out.println(round == 0 ? "remote file: warming up" : "remote file: round " + round + " of " + options.rounds());
+            System.out.println(
+                    round == 0 ? "remote file: warming up" : "remote file: round " + round + " of " + options.rounds());
             MountedBucketReads.Times measured = reads.measure(round);
             if (round > 0) times.add(measured);
         }
-        row("100 MiB downloaded from a bucket", "%.2f s", times.stream().map(MountedBucketReads.Times::plain).toList(), "", value -> true);
-        row("first read through the remote mount", "%.2f s", times.stream().map(MountedBucketReads.Times::mounted).toList(), "",
+        row(
+                "100 MiB downloaded from a bucket",
+                "%.2f s",
+                times.stream().map(MountedBucketReads.Times::plain).toList(),
+                "",
                 value -> true);
-        row("  relative speed", "%.2f", times.stream().map(each -> each.plain() / each.mounted()).toList(), ">= " + MIN_REMOTE_RATIO,
+        row(
+                "first read through the remote mount",
+                "%.2f s",
+                times.stream().map(MountedBucketReads.Times::mounted).toList(),
+                "",
+                value -> true);
+        row(
+                "  relative speed",
+                "%.2f",
+                times.stream().map(each -> each.plain() / each.mounted()).toList(),
+                ">= " + MIN_REMOTE_RATIO,
                 value -> value >= MIN_REMOTE_RATIO);
     }
 
     private void row(String name, String format, List<Double> values, String target, DoublePredicate isReached) {
         double median = Medians.of(values, value -> value);
-        table.row(name, String.format(Locale.ROOT, format, median),
-                String.format(Locale.ROOT, format, values.stream().mapToDouble(value -> value).min().orElseThrow()),
-                String.format(Locale.ROOT, format, values.stream().mapToDouble(value -> value).max().orElseThrow()),
-                target, isReached.test(median) ? "" : "MISSED");
+        table.row(
+                name,
+                String.format(Locale.ROOT, format, median),
+                String.format(
+                        Locale.ROOT,
+                        format,
+                        values.stream().mapToDouble(value -> value).min().orElseThrow()),
+                String.format(
+                        Locale.ROOT,
+                        format,
+                        values.stream().mapToDouble(value -> value).max().orElseThrow()),
+                target,
+                isReached.test(median) ? "" : "MISSED");
     }
 }

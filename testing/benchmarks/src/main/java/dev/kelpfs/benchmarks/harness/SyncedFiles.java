@@ -59,7 +59,10 @@ final class SyncedFiles {
             store(directory, FILES, 0);
             long acknowledged = ticker.nanos();
             arrivals.await(FILES);
-            long last = arrivals.nanos.values().stream().mapToLong(nanos -> nanos - start).max().orElseThrow();
+            long last = arrivals.nanos.values().stream()
+                    .mapToLong(nanos -> nanos - start)
+                    .max()
+                    .orElseThrow();
             return new Burst(FILES * 1e9 / (acknowledged - start), FILES * 1e9 / last);
         }
     }
@@ -75,7 +78,8 @@ final class SyncedFiles {
             arrivals.await(acknowledged.size());
             long longest = acknowledged.entrySet().stream()
                     .mapToLong(file -> requireNonNull(arrivals.nanos.get(file.getKey())) - file.getValue())
-                    .max().orElseThrow();
+                    .max()
+                    .orElseThrow();
             return longest / 1e9;
         }
     }
@@ -86,7 +90,8 @@ final class SyncedFiles {
      * @param perSecond the write rate; 0 for unthrottled
      * @return the time at which each write was acknowledged, by file name
      */
-    private Map<String, Long> store(String directory, int files, double perSecond) throws IOException, InterruptedException {
+    private Map<String, Long> store(String directory, int files, double perSecond)
+            throws IOException, InterruptedException {
         Map<String, Long> acknowledged = new ConcurrentHashMap<>();
         long start = ticker.nanos();
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
@@ -113,20 +118,28 @@ final class SyncedFiles {
     /** Records the arrival times of a directory's files. */
     private final class Arrivals implements AutoCloseable {
         private final Map<String, Long> nanos = new ConcurrentHashMap<>();
-        private final FilerClient filer = FilerClient.connect(FilerClientOptions.of(ServerAddress.parse(HttpFiles.hostPort(to))));
+        private final FilerClient filer =
+                FilerClient.connect(FilerClientOptions.of(ServerAddress.parse(HttpFiles.hostPort(to))));
         private final ChangeStream changes;
         private final Thread reader;
 
         Arrivals(String directory) throws IOException {
-            changes = filer.follow(SubscribeMetadataRequest.newBuilder().setClientName("bench").setClientId((1 + directory.hashCode()) >>> 1)
-                    .setPathPrefix(directory + "/").setSinceNs(filer.latestChangeNanos()).build());
+            changes = filer.follow(SubscribeMetadataRequest.newBuilder()
+                    .setClientName("bench")
+                    .setClientId((1 + directory.hashCode()) >>> 1)
+                    .setPathPrefix(directory + "/")
+                    .setSinceNs(filer.latestChangeNanos())
+                    .build());
             reader = Thread.ofVirtual().start(this::read);
         }
 
         private void read() {
             try {
-                for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
-                    String name = next.get().getEventNotification().getNewEntry().getName();
+                for (Optional<SubscribeMetadataResponse> next = changes.next();
+                        next.isPresent();
+                        next = changes.next()) {
+                    String name =
+                            next.get().getEventNotification().getNewEntry().getName();
                     if (!name.isEmpty()) nanos.putIfAbsent(name, ticker.nanos());
                 }
             } catch (IOException closed) {

@@ -54,7 +54,8 @@ final class TargetFiles {
             for (int written = 0; written < count; ) {
                 List<FileId> window = new ArrayList<>();
                 for (int i = 0; i < ASSIGNS_PER_WINDOW; i++) {
-                    window.addAll(http.assign(master, IDS_PER_ASSIGN, parameters).ids());
+                    window.addAll(
+                            http.assign(master, IDS_PER_ASSIGN, parameters).ids());
                 }
                 Collections.shuffle(window, random);
                 for (FileId id : window) out.append('/').append(id.toString()).append('\n');

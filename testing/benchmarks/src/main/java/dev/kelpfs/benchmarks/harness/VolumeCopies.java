@@ -66,16 +66,22 @@ final class VolumeCopies {
 
     static List<Times> measure(Path weed, int rounds, Ticker ticker) throws IOException, InterruptedException {
         byte[] content = Seed.announced("bench repair").bytes(FILE_BYTES);
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor(); RpcRuntime runtime = RpcRuntime.start(1, threads);
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime);
-                RpcServer plain = RpcServer.start(runtime,
+                RpcServer plain = RpcServer.start(
+                        runtime,
                         RpcServerOptions.on(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
-                        List.of(new PlainSource(content)), () -> "bench");
-                HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-repair");
+                        List.of(new PlainSource(content)),
+                        () -> "bench");
+                HttpFiles http = new HttpFiles();
+                TestDirectory directory = TestDirectory.create("bench-repair");
                 ReplicaServers servers = ReplicaServers.start(http, weed, directory)) {
-            HttpFiles.Range range = http.assign(servers.master().address(), FILES, "&writableVolumeCount=1&collection=big");
+            HttpFiles.Range range =
+                    http.assign(servers.master().address(), FILES, "&writableVolumeCount=1&collection=big");
             for (FileId id : range.ids()) http.store(range.url(), id, content);
-            boolean isOnFirst = range.url().equals(HttpFiles.hostPort(servers.first().address()));
+            boolean isOnFirst =
+                    range.url().equals(HttpFiles.hostPort(servers.first().address()));
             ServerAddress source = address(isOnFirst ? servers.first() : servers.second());
             ServerAddress target = address(isOnFirst ? servers.second() : servers.first());
             ServerAddress local = new ServerAddress("127.0.0.1", plain.port(), plain.port());
@@ -83,17 +89,21 @@ final class VolumeCopies {
             for (int round = 0; round <= rounds; round++) {
                 BackedMemory.preTouch((long) FILES * FILE_BYTES);
                 long start = ticker.nanos();
-                Iterator<CopyFileResponse> pieces =
-                        VolumeServerGrpc.newBlockingStub(channels.to(local)).copyFile(CopyFileRequest.getDefaultInstance());
+                Iterator<CopyFileResponse> pieces = VolumeServerGrpc.newBlockingStub(channels.to(local))
+                        .copyFile(CopyFileRequest.getDefaultInstance());
                 while (pieces.hasNext()) pieces.next();
                 double stream = ticker.since(start).toNanos() / 1e9;
                 start = ticker.nanos();
                 VolumeServerGrpc.VolumeServerBlockingStub stub = VolumeServerGrpc.newBlockingStub(channels.to(target));
                 Iterator<VolumeCopyResponse> progress = stub.volumeCopy(VolumeCopyRequest.newBuilder()
-                        .setVolumeId(range.first().volume().bits()).setSourceDataNode(source.withBothPorts()).build());
+                        .setVolumeId(range.first().volume().bits())
+                        .setSourceDataNode(source.withBothPorts())
+                        .build());
                 while (progress.hasNext()) progress.next();
                 if (round > 0) times.add(new Times(ticker.since(start).toNanos() / 1e9, stream));
-                stub.volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(range.first().volume().bits()).build());
+                stub.volumeDelete(VolumeDeleteRequest.newBuilder()
+                        .setVolumeId(range.first().volume().bits())
+                        .build());
             }
             return times;
         }

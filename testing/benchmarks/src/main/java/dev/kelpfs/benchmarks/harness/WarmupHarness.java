@@ -28,6 +28,7 @@ public final class WarmupHarness {
     private static final List<Integer> SHOWN = List.of(5, 10, 15, 20, 30, 60);
     /** Windows after this time define the warm rate. */
     private static final int WARM_SECONDS = 60;
+
     private static final int LAST_SECONDS = 80;
     private static final List<LoadKind> KINDS = List.of(LoadKind.MULTIPART_POST, LoadKind.GET);
 
@@ -72,7 +73,8 @@ public final class WarmupHarness {
     }
 
     private void run(LoadKind kind, Path weed, String row) throws IOException, InterruptedException {
-        try (HttpFiles http = new HttpFiles(); TestDirectory directory = TestDirectory.create("bench-warmup")) {
+        try (HttpFiles http = new HttpFiles();
+                TestDirectory directory = TestDirectory.create("bench-warmup")) {
             LoadGenerator load = Harness.generator(options, Ticker.system(), directory.path());
             Path targets = Files.createDirectories(directory.resolve("targets"));
             if (kind == LoadKind.GET) {
@@ -81,9 +83,11 @@ public final class WarmupHarness {
                 }
             }
             try (MeasuredServers servers = MeasuredServers.start(http, weed, directory)) {
-                SmallFileLoads loads = SmallFileLoads.ofStored(http, servers, load, options.connections(), targets, content);
+                SmallFileLoads loads =
+                        SmallFileLoads.ofStored(http, servers, load, options.connections(), targets, content);
                 for (int end = (int) WINDOW.toSeconds(); end <= LAST_SECONDS; end += (int) WINDOW.toSeconds()) {
-                    samples.computeIfAbsent(row, _ -> new TreeMap<>()).computeIfAbsent(end, _ -> new ArrayList<>())
+                    samples.computeIfAbsent(row, _ -> new TreeMap<>())
+                            .computeIfAbsent(end, _ -> new ArrayList<>())
                             .add(loads.run(kind, WINDOW));
                 }
             }
@@ -91,8 +95,11 @@ public final class WarmupHarness {
     }
 
     private long failures() {
-        return samples.values().stream().flatMap(windows -> windows.values().stream()).flatMap(List::stream)
-                .mapToLong(sample -> sample.load().failures()).sum();
+        return samples.values().stream()
+                .flatMap(windows -> windows.values().stream())
+                .flatMap(List::stream)
+                .mapToLong(sample -> sample.load().failures())
+                .sum();
     }
 
     private String render() {
@@ -101,8 +108,10 @@ public final class WarmupHarness {
         headers.addAll(List.of("warm", "CPU µs cold", "CPU µs warm"));
         MarkdownTable table = new MarkdownTable(headers.toArray(String[]::new));
         samples.forEach((row, windows) -> {
-            List<Sample> warm = windows.entrySet().stream().filter(window -> window.getKey() > WARM_SECONDS)
-                    .flatMap(window -> window.getValue().stream()).toList();
+            List<Sample> warm = windows.entrySet().stream()
+                    .filter(window -> window.getKey() > WARM_SECONDS)
+                    .flatMap(window -> window.getValue().stream())
+                    .toList();
             double warmRate = Medians.of(warm, Sample::perSecond);
             List<String> cells = new ArrayList<>(List.of(row));
             for (int end : SHOWN) {
@@ -114,8 +123,10 @@ public final class WarmupHarness {
             cells.add(text("%.0f", Medians.of(warm, Sample::cpuMicros)));
             table.row(cells.toArray(String[]::new));
         });
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + options.connections() + " connections, medians of "
-                + options.rounds() + " rounds; warm: from " + WARM_SECONDS + " to " + LAST_SECONDS + " s of load; " + failures()
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + options.connections()
+                + " connections, medians of "
+                + options.rounds() + " rounds; warm: from " + WARM_SECONDS + " to " + LAST_SECONDS + " s of load; "
+                + failures()
                 + " requests failed\n\n" + table.render();
     }
 

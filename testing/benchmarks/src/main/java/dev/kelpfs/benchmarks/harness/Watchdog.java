@@ -21,8 +21,9 @@ final class Watchdog implements AutoCloseable {
     private final Thread benchmarkThread = Thread.currentThread();
     /** Watched servers, each with an action that stops it and unblocks its callers. */
     private final Map<ManagedProcess, Runnable> servers = new ConcurrentHashMap<>();
-    private final PeriodicTask task =
-            new PeriodicTask("checking for dead servers", Thread.ofPlatform().daemon().factory(), ticker, CHECK_INTERVAL, this::check);
+
+    private final PeriodicTask task = new PeriodicTask(
+            "checking for dead servers", Thread.ofPlatform().daemon().factory(), ticker, CHECK_INTERVAL, this::check);
     private volatile long lastNanos = ticker.nanos();
     private volatile boolean hasFailed;
 
@@ -52,9 +53,12 @@ final class Watchdog implements AutoCloseable {
 
     private void check() throws InterruptedException {
         for (ManagedProcess server : servers.keySet()) {
-            if (!server.isAlive()) abort(server.plan().name() + " exited during the benchmark\n" + server.log().tail());
+            if (!server.isAlive())
+                abort(server.plan().name() + " exited during the benchmark\n"
+                        + server.log().tail());
         }
-        if (ticker.since(lastNanos).compareTo(STEP_TIMEOUT) > 0) abort("no progress for " + STEP_TIMEOUT.toMinutes() + " minutes");
+        if (ticker.since(lastNanos).compareTo(STEP_TIMEOUT) > 0)
+            abort("no progress for " + STEP_TIMEOUT.toMinutes() + " minutes");
     }
 
     private void abort(String reason) throws InterruptedException {

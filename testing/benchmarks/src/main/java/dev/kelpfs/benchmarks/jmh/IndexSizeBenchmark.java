@@ -53,6 +53,7 @@ public class IndexSizeBenchmark {
         public double mostBytesPerNeedle;
         /** Value after all inserts. */
         public double finalBytesPerNeedle;
+
         public double longestInsertMicros;
         public double longestSeenMicros;
 

@@ -64,7 +64,8 @@ public class RecordBenchmark {
     /** Parses a record and verifies its checksum, as a read does. */
     @Benchmark
     public int parse() throws CorruptRecordException {
-        return NeedleRecord.parse(record, RecordVersion.CURRENT, KEY.bits(), bodyBytes, FILE, 8).dataBytes();
+        return NeedleRecord.parse(record, RecordVersion.CURRENT, KEY.bits(), bodyBytes, FILE, 8)
+                .dataBytes();
     }
 
     @Benchmark

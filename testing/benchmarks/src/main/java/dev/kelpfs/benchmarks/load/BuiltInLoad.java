@@ -28,7 +28,8 @@ public final class BuiltInLoad implements LoadGenerator {
     }
 
     @Override
-    public LoadResult run(Workload workload, int connections, Duration duration) throws IOException, InterruptedException {
+    public LoadResult run(Workload workload, int connections, Duration duration)
+            throws IOException, InterruptedException {
         Targets targets = Targets.read(workload);
         int threads = Math.min(THREADS, connections);
         List<LoadThread> parts = new ArrayList<>();
@@ -50,6 +51,10 @@ public final class BuiltInLoad implements LoadGenerator {
             throw new IOException("load run against " + workload.address() + " failed: " + cause.getMessage(), cause);
         }
         return new LoadResult(
-                latencies.count(), failures, ticker.since(start), latencies.percentile(0.5), latencies.percentile(0.99));
+                latencies.count(),
+                failures,
+                ticker.since(start),
+                latencies.percentile(0.5),
+                latencies.percentile(0.99));
     }
 }

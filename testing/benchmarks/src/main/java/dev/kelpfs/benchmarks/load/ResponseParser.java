@@ -51,7 +51,8 @@ final class ResponseParser {
     }
 
     private void parseHead() throws IOException {
-        if (headLength < 12 || head[0] != 'H' || head[8] != ' ') throw new IOException("response does not start with HTTP/1.1");
+        if (headLength < 12 || head[0] != 'H' || head[8] != ' ')
+            throw new IOException("response does not start with HTTP/1.1");
         status = (head[9] - '0') * 100 + (head[10] - '0') * 10 + head[11] - '0';
         bodyLeft = 0;
         for (int at = 0; at < headLength; at = nextLine(at)) {

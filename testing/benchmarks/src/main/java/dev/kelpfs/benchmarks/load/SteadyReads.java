@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 public final class SteadyReads {
     /** Uses several connections, because each one is served by a single server thread. */
     private static final int CONNECTIONS = 4;
+
     private static final int BUFFER_BYTES = 16 * 1024;
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
     private static final long SLOW_NANOS = 50_000_000;
@@ -46,7 +47,8 @@ public final class SteadyReads {
      * @param clientDelayNanos the client's worst scheduling delay on a busy machine; this much of the highest latency
      *     may be the client's own
      */
-    public record Result(long reads, long failures, long p50Nanos, long p99Nanos, long maxNanos, long clientDelayNanos) {}
+    public record Result(
+            long reads, long failures, long p50Nanos, long p99Nanos, long maxNanos, long clientDelayNanos) {}
 
     /** Starts the client thread. */
     public static SteadyReads start(Workload workload, int perSecond, Ticker ticker) {
@@ -94,7 +96,10 @@ public final class SteadyReads {
                 }
                 Socket socket = sockets.get(i % CONNECTIONS);
                 byte[] target = targets.get();
-                ByteBuffer request = ByteBuffer.allocate(head.length + target.length + tail.length).put(head).put(target).put(tail);
+                ByteBuffer request = ByteBuffer.allocate(head.length + target.length + tail.length)
+                        .put(head)
+                        .put(target)
+                        .put(tail);
                 socket.getOutputStream().write(request.array());
                 int status = 0;
                 while (status == 0) {
@@ -106,18 +111,21 @@ public final class SteadyReads {
                 latencies.record(waited);
                 if (status / 100 != 2) failures++;
                 if (waited > SLOW_NANOS && waited > max && printed++ < MAX_PRINTED) {
-                    System.out.printf(Locale.ROOT, "  waited %.0f ms after %.1f s%n", waited / 1e6, (from - start) / 1e9);
+                    System.out.printf(
+                            Locale.ROOT, "  waited %.0f ms after %.1f s%n", waited / 1e6, (from - start) / 1e9);
                 }
                 max = Math.max(max, waited);
             }
         } finally {
             for (Socket socket : sockets) socket.close();
         }
-        return new Result(latencies.count(), failures, latencies.percentile(0.5), latencies.percentile(0.99), max, clientDelay);
+        return new Result(
+                latencies.count(), failures, latencies.percentile(0.5), latencies.percentile(0.99), max, clientDelay);
     }
 
     private Socket connect() throws IOException {
-        Socket socket = new Socket(workload.address().getAddress(), workload.address().getPort());
+        Socket socket =
+                new Socket(workload.address().getAddress(), workload.address().getPort());
         socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) RESPONSE_TIMEOUT.toMillis());
         return socket;

@@ -48,7 +48,10 @@ public record Workload(
     /** Returns the part of the request after the target, including the blank line before the body. */
     String tail() {
         StringBuilder tail = new StringBuilder(" HTTP/1.1\r\nHost: ")
-                .append(address.getHostString()).append(':').append(address.getPort()).append("\r\n");
+                .append(address.getHostString())
+                .append(':')
+                .append(address.getPort())
+                .append("\r\n");
         headers.forEach(header -> tail.append(header).append("\r\n"));
         if (body.length > 0) tail.append("Content-Length: ").append(body.length).append("\r\n");
         return tail.append("\r\n").toString();

@@ -59,20 +59,33 @@ public final class WrkLoad implements LoadGenerator {
     }
 
     @Override
-    public LoadResult run(Workload workload, int connections, Duration duration) throws IOException, InterruptedException {
+    public LoadResult run(Workload workload, int connections, Duration duration)
+            throws IOException, InterruptedException {
         int threads = Math.min(THREADS, connections);
         Path rest = script.resolveSibling("rest-of-request");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.writeBytes(workload.tail().getBytes(StandardCharsets.US_ASCII));
         bytes.writeBytes(workload.body());
         Files.write(rest, bytes.toByteArray());
-        String url = "http://" + workload.address().getHostString() + ":" + workload.address().getPort() + "/";
+        String url = "http://" + workload.address().getHostString() + ":"
+                + workload.address().getPort() + "/";
         List<String> command = List.of(
-                "wrk", "-t" + threads, "-c" + connections, "-d" + Math.max(1, duration.toSeconds()) + "s", "-s",
-                script.toString(), url, "--", workload.method(), workload.targets().toString(),
-                workload.order().name().toLowerCase(Locale.ROOT), rest.toString(), Integer.toString(threads));
+                "wrk",
+                "-t" + threads,
+                "-c" + connections,
+                "-d" + Math.max(1, duration.toSeconds()) + "s",
+                "-s",
+                script.toString(),
+                url,
+                "--",
+                workload.method(),
+                workload.targets().toString(),
+                workload.order().name().toLowerCase(Locale.ROOT),
+                rest.toString(),
+                Integer.toString(threads));
         CommandResult execution = call(command, duration.plus(GRACE));
-        if (execution.exitCode() != 0) throw new IOException("wrk exited with code " + execution.exitCode() + ": " + execution.output());
+        if (execution.exitCode() != 0)
+            throw new IOException("wrk exited with code " + execution.exitCode() + ": " + execution.output());
         return parse(execution.output());
     }
 
@@ -97,7 +110,8 @@ public final class WrkLoad implements LoadGenerator {
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IOException(command.get(0) + " did not exit within " + timeout.toSeconds() + " s");
             }
-            return new CommandResult(process.exitValue(), new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            return new CommandResult(
+                    process.exitValue(), new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         } finally {
             process.destroyForcibly();
         }

@@ -77,7 +77,8 @@ public final class EcHarness {
         coder();
         volume();
         reads();
-        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + rounds + " rounds\n\n" + table.render();
+        return "Kelp " + KelpVersion.RELEASE + ", JDK " + Runtime.version() + ", " + rounds + " rounds\n\n"
+                + table.render();
     }
 
     private void coder() {
@@ -91,7 +92,9 @@ public final class EcHarness {
             for (int i = 0; i < data.length; i++) System.arraycopy(data[i], 0, copy[i], 0, SHARD_BYTES);
         });
         rates("encode 10 data shards", MIN_ENCODE_RATE, () -> code.encode(data, output, SHARD_BYTES));
-        rates("rebuild four lost data shards", MIN_REBUILD_RATE,
+        rates(
+                "rebuild four lost data shards",
+                MIN_REBUILD_RATE,
                 () -> code.compute(LAST_TEN_BITS, data, FIRST_FOUR_BITS, output, SHARD_BYTES));
     }
 
@@ -101,10 +104,16 @@ public final class EcHarness {
         for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
             long start = ticker.nanos();
             for (int i = 0; i < PASSES; i++) pass.run();
-            double rate = (double) PASSES * 10 * SHARD_BYTES / ticker.since(start).toNanos();
+            double rate =
+                    (double) PASSES * 10 * SHARD_BYTES / ticker.since(start).toNanos();
             if (round >= 0) rates.add(rate);
         }
-        row(name, "%.2f GB/s", rates, minRate == 0 ? "" : text(">= %.1f GB/s", minRate), Medians.of(rates, rate -> rate) < minRate);
+        row(
+                name,
+                "%.2f GB/s",
+                rates,
+                minRate == 0 ? "" : text(">= %.1f GB/s", minRate),
+                Medians.of(rates, rate -> rate) < minRate);
     }
 
     private void volume() throws IOException {
@@ -117,8 +126,10 @@ public final class EcHarness {
             SplittableRandom random = new SplittableRandom(2);
             for (int key = 1; key <= FILES; key++) {
                 random.nextBytes(content);
-                AppendResult stored = volume.append(OpenedStore.draft(key, ByteBuffer.wrap(content)), Durability.PROCESS_DEATH);
-                if (!(stored instanceof AppendResult.Stored)) throw new IllegalStateException("append failed: " + stored);
+                AppendResult stored =
+                        volume.append(OpenedStore.draft(key, ByteBuffer.wrap(content)), Durability.PROCESS_DEATH);
+                if (!(stored instanceof AppendResult.Stored))
+                    throw new IllegalStateException("append failed: " + stored);
             }
             volume.markReadOnly(false, false);
             List<Double> disks = new ArrayList<>();
@@ -147,17 +158,34 @@ public final class EcHarness {
     private void reads() throws IOException, InterruptedException {
         System.out.println("reading small files");
         List<EcReads.Rates> rates = EcReads.measure(weed, rounds, ticker);
-        row("GET 1 KiB, regular volume", "%,.0f/s", rates.stream().map(EcReads.Rates::plain).toList(), "", false);
-        row("GET 1 KiB, EC volume", "%,.0f/s", rates.stream().map(EcReads.Rates::erasureCoded).toList(), "", false);
-        List<Double> shares = rates.stream().map(rate -> rate.erasureCoded() / rate.plain()).toList();
-        row("  ratio", "%.2f", shares, ">= " + MIN_EC_READ_RATIO, Medians.of(shares, share -> share) < MIN_EC_READ_RATIO);
+        row(
+                "GET 1 KiB, regular volume",
+                "%,.0f/s",
+                rates.stream().map(EcReads.Rates::plain).toList(),
+                "",
+                false);
+        row(
+                "GET 1 KiB, EC volume",
+                "%,.0f/s",
+                rates.stream().map(EcReads.Rates::erasureCoded).toList(),
+                "",
+                false);
+        List<Double> shares =
+                rates.stream().map(rate -> rate.erasureCoded() / rate.plain()).toList();
+        row(
+                "  ratio",
+                "%.2f",
+                shares,
+                ">= " + MIN_EC_READ_RATIO,
+                Medians.of(shares, share -> share) < MIN_EC_READ_RATIO);
     }
 
     /** Returns the seconds needed to read a file once, write 1.4 times its length, and sync. */
     private double copy(Disk disk, Path from, Path to) throws IOException {
         long start = ticker.nanos();
         ByteBuffer window = ByteBuffer.allocateDirect(FILE_BYTES);
-        try (DiskFile source = disk.open(from, Open.READ); DiskFile target = disk.open(to, Open.CREATE_NEW)) {
+        try (DiskFile source = disk.open(from, Open.READ);
+                DiskFile target = disk.open(to, Open.CREATE_NEW)) {
             long written = 0;
             for (long at = 0; at < source.size(); at += FILE_BYTES) {
                 if (source.read(window.clear(), at) < 0) break;
@@ -175,9 +203,13 @@ public final class EcHarness {
     }
 
     private void row(String name, String format, List<Double> values, String goal, boolean missed) {
-        table.row(name, text(format, Medians.of(values, value -> value)),
+        table.row(
+                name,
+                text(format, Medians.of(values, value -> value)),
                 text(format, values.stream().mapToDouble(value -> value).min().orElseThrow()),
-                text(format, values.stream().mapToDouble(value -> value).max().orElseThrow()), goal, missed ? "MISSED" : "");
+                text(format, values.stream().mapToDouble(value -> value).max().orElseThrow()),
+                goal,
+                missed ? "MISSED" : "");
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // Callers pass formats that are not compile-time constants.

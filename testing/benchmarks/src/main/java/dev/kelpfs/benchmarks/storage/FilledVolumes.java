@@ -24,16 +24,18 @@ public final class FilledVolumes {
      * @param content the content of every file
      * @return the ids of all files
      */
-    public static List<FileId> fill(Path directory, int volumes, int files, byte[] content, Ticker ticker) throws IOException {
+    public static List<FileId> fill(Path directory, int volumes, int files, byte[] content, Ticker ticker)
+            throws IOException {
         List<FileId> ids = new ArrayList<>(files);
         ByteBuffer data = ByteBuffer.allocateDirect(content.length).put(content).flip();
         try (OpenedStore store = OpenedStore.open(RealDisk.create(), directory, ticker)) {
             List<Volume> all = new ArrayList<>();
             for (int i = 1; i <= volumes; i++) all.add(store.create(i));
             for (int i = 0; i < files; i++) {
-                AppendResult result =
-                        all.get(i % volumes).append(OpenedStore.draft(i + 1, data.duplicate()), Durability.PROCESS_DEATH);
-                if (!(result instanceof AppendResult.Stored)) throw new IOException("failed to store a benchmark file: " + result);
+                AppendResult result = all.get(i % volumes)
+                        .append(OpenedStore.draft(i + 1, data.duplicate()), Durability.PROCESS_DEATH);
+                if (!(result instanceof AppendResult.Stored))
+                    throw new IOException("failed to store a benchmark file: " + result);
                 ids.add(new FileId(new VolumeId(1 + i % volumes), new NeedleKey(i + 1), OpenedStore.COOKIE));
             }
         }

@@ -34,10 +34,20 @@ final class LargeVolume {
 
     /** The JVM flags with which the launcher starts a volume server. */
     private static final List<String> SERVER_FLAGS = List.of(
-            "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:+UseParallelGC",
-            "-XX:ParallelGCThreads=2", "-XX:CompileThresholdScaling=2", "-XX:Tier4InvocationThreshold=3500",
-            "-XX:Tier4MinInvocationThreshold=420", "-XX:Tier4CompileThreshold=10500", "-XX:InlineSmallCode=500",
-            "-XX:FreqInlineSize=60", "-Xms32m", "-Xmx512m", "-XX:MaxNewSize=20m", "-Dslf4j.internal.verbosity=ERROR");
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-XX:+UseParallelGC",
+            "-XX:ParallelGCThreads=2",
+            "-XX:CompileThresholdScaling=2",
+            "-XX:Tier4InvocationThreshold=3500",
+            "-XX:Tier4MinInvocationThreshold=420",
+            "-XX:Tier4CompileThreshold=10500",
+            "-XX:InlineSmallCode=500",
+            "-XX:FreqInlineSize=60",
+            "-Xms32m",
+            "-Xmx512m",
+            "-XX:MaxNewSize=20m",
+            "-Dslf4j.internal.verbosity=ERROR");
 
     private final Path directory;
     private final Ticker ticker;
@@ -95,9 +105,15 @@ final class LargeVolume {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(SERVER_FLAGS);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), LargeVolume.class.getName(),
-                directory.toString(), Integer.toString(needles)));
-        Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        command.addAll(List.of(
+                "-cp",
+                System.getProperty("java.class.path"),
+                LargeVolume.class.getName(),
+                directory.toString(),
+                Integer.toString(needles)));
+        Process process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
         if (process.waitFor() != 0) throw new IOException("failed to open the large volume");
         return Duration.ofNanos(Long.parseLong(output));
@@ -115,7 +131,8 @@ final class LargeVolume {
             Duration took = ticker.since(start);
             int needles = Integer.parseInt(args[1]);
             Volume volume = opened.store().volume(new VolumeId(ID)).orElseThrow();
-            if (!volume.readOnly().isWritable()) throw new IllegalStateException(volume.readOnly().toString());
+            if (!volume.readOnly().isWritable())
+                throw new IllegalStateException(volume.readOnly().toString());
             int live = 0;
             for (int i = 1; i <= needles; i++) {
                 FindResult found = volume.find(key(i));
@@ -126,7 +143,8 @@ final class LargeVolume {
                     throw new IllegalStateException("needle " + i + " is missing: " + found);
                 }
             }
-            if (live < needles - needles / CHANGE_ONE_IN) throw new IllegalStateException("only " + live + " needles are live");
+            if (live < needles - needles / CHANGE_ONE_IN)
+                throw new IllegalStateException("only " + live + " needles are live");
             System.out.println(took.toNanos());
         }
     }

@@ -39,7 +39,8 @@ public record ManyFiles(Path directory, long files) {
     }
 
     public FileId id(long number) {
-        return new FileId(volume((int) (number / perVolume())), new NeedleKey(1 + number % perVolume()), OpenedStore.COOKIE);
+        return new FileId(
+                volume((int) (number / perVolume())), new NeedleKey(1 + number % perVolume()), OpenedStore.COOKIE);
     }
 
     public boolean isDeleted(long number) {
@@ -49,7 +50,10 @@ public record ManyFiles(Path directory, long files) {
     /** Returns the content that {@link #fill} stores for this file number. */
     public byte[] content(long number) {
         long inVolume = number % perVolume();
-        return ByteBuffer.allocate(DATA_BYTES).putLong(inVolume).putLong(~inVolume).array();
+        return ByteBuffer.allocate(DATA_BYTES)
+                .putLong(inVolume)
+                .putLong(~inVolume)
+                .array();
     }
 
     /**
@@ -70,7 +74,8 @@ public record ManyFiles(Path directory, long files) {
                 }
             }
             MountResult first = store.store().mount(volume(0));
-            if (!(first instanceof MountResult.Mounted(Volume mounted))) throw new IOException("failed to mount the copied volume: " + first);
+            if (!(first instanceof MountResult.Mounted(Volume mounted)))
+                throw new IOException("failed to mount the copied volume: " + first);
             delete(mounted);
             store.store().unmount(volume(0));
             return rate;
@@ -84,7 +89,8 @@ public record ManyFiles(Path directory, long files) {
     private void append(Volume volume) throws IOException {
         ByteBuffer data = ByteBuffer.allocateDirect(DATA_BYTES);
         for (long number = 0; number < perVolume(); number++) {
-            NeedleDraft draft = OpenedStore.draft(1 + number, data.putLong(0, number).putLong(Long.BYTES, ~number));
+            NeedleDraft draft =
+                    OpenedStore.draft(1 + number, data.putLong(0, number).putLong(Long.BYTES, ~number));
             AppendResult stored = volume.tryAppend(draft);
             if (stored instanceof AppendResult.Busy) stored = volume.append(draft, Durability.PROCESS_DEATH);
             if (!(stored instanceof AppendResult.Stored)) throw new IOException("benchmark append failed: " + stored);
@@ -95,8 +101,10 @@ public record ManyFiles(Path directory, long files) {
         for (long number = 0; number < perVolume(); number += DELETE_ONE_IN) {
             NeedleKey key = new NeedleKey(1 + number);
             DeleteResult deleted = volume.tryDelete(key, Optional.empty());
-            if (deleted instanceof DeleteResult.Busy) deleted = volume.delete(key, Optional.empty(), Durability.PROCESS_DEATH);
-            if (!(deleted instanceof DeleteResult.Deleted)) throw new IOException("benchmark delete failed: " + deleted);
+            if (deleted instanceof DeleteResult.Busy)
+                deleted = volume.delete(key, Optional.empty(), Durability.PROCESS_DEATH);
+            if (!(deleted instanceof DeleteResult.Deleted))
+                throw new IOException("benchmark delete failed: " + deleted);
         }
     }
 }

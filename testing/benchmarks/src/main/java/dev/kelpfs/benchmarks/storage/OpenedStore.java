@@ -35,7 +35,11 @@ record OpenedStore(Store store) implements AutoCloseable {
         StoreEnvironment environment =
                 new StoreEnvironment(disk, InstantSource.system(), ticker, new SplittableRandom(EPOCH_SECONDS));
         DataDirectoryOptions data = new DataDirectoryOptions(
-                directory, DiskType.HDD, MAX_VOLUMES, DataDirectoryOptions.of(directory).minFreeSpace(), List.of());
+                directory,
+                DiskType.HDD,
+                MAX_VOLUMES,
+                DataDirectoryOptions.of(directory).minFreeSpace(),
+                List.of());
         return new OpenedStore(Store.open(StoreOptions.of(List.of(data)), environment));
     }
 
@@ -47,7 +51,10 @@ record OpenedStore(Store store) implements AutoCloseable {
     }
 
     static NeedleDraft draft(long key, ByteBuffer data) {
-        return NeedleDraft.of(new NeedleKey(key), COOKIE).data(data).lastModified(EPOCH_SECONDS).build();
+        return NeedleDraft.of(new NeedleKey(key), COOKIE)
+                .data(data)
+                .lastModified(EPOCH_SECONDS)
+                .build();
     }
 
     @Override

@@ -26,7 +26,9 @@ public final class PageCache {
             files = all.filter(each -> each.toString().endsWith(suffix)).toList();
         }
         for (Path file : files) {
-            Process process = new ProcessBuilder("dd", "if=" + file, "iflag=nocache", "count=0", "status=none").inheritIO().start();
+            Process process = new ProcessBuilder("dd", "if=" + file, "iflag=nocache", "count=0", "status=none")
+                    .inheritIO()
+                    .start();
             if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
                 throw new IOException("dd failed to evict " + file + " from the page cache");
             }

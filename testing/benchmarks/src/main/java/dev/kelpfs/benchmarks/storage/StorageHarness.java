@@ -23,7 +23,8 @@ public final class StorageHarness {
 
     private final StorageOptions options;
     private final Ticker ticker;
-    private final MarkdownTable table = new MarkdownTable("", "median", "min", "max", "target", "writes/sync", "ms/sync", "");
+    private final MarkdownTable table =
+            new MarkdownTable("", "median", "min", "max", "target", "writes/sync", "ms/sync", "");
 
     private StorageHarness(StorageOptions options, Ticker ticker) {
         this.options = options;
@@ -75,15 +76,28 @@ public final class StorageHarness {
         LargeVolume large = new LargeVolume(directory, ticker);
         System.out.println("writing " + options.needles() + " needles");
         double rate = large.fill(options.needles());
-        table.row(text("append, one thread, %,d needles", options.needles()), text("%,.0f/s", rate), "", "", "", "", "", "");
+        table.row(
+                text("append, one thread, %,d needles", options.needles()),
+                text("%,.0f/s", rate),
+                "",
+                "",
+                "",
+                "",
+                "",
+                "");
         System.out.println("opening the volume");
         List<Double> seconds = new ArrayList<>();
         large.open(options.needles());
-        for (int i = 0; i < options.rounds(); i++) seconds.add(large.open(options.needles()).toNanos() / 1e9);
+        for (int i = 0; i < options.rounds(); i++)
+            seconds.add(large.open(options.needles()).toNanos() / 1e9);
         boolean hasTarget = options.needles() == 10_000_000;
         double median = Medians.of(seconds, second -> second);
-        row(text("open, %,d needles", options.needles()), "%.2f s", seconds,
-                hasTarget ? text("< %.0f s", MAX_OPEN_SECONDS) : "", hasTarget && median >= MAX_OPEN_SECONDS);
+        row(
+                text("open, %,d needles", options.needles()),
+                "%.2f s",
+                seconds,
+                hasTarget ? text("< %.0f s", MAX_OPEN_SECONDS) : "",
+                hasTarget && median >= MAX_OPEN_SECONDS);
     }
 
     private void durable(DurableWrites writes, Duration delay) throws IOException, InterruptedException {
@@ -107,19 +121,38 @@ public final class StorageHarness {
         rates("fsync, one writer per volume, " + label, single);
         rates("fsync, " + options.writers() + " writers, " + label, shared);
         boolean hasTarget = Medians.of(single, DurableWrites.Rate::syncMillis) > MIN_SYNC_MILLIS;
-        row("  speedup", "%.1f", speedups, hasTarget ? ">= " + minSpeedup : "", hasTarget && Medians.of(speedups, time -> time) < minSpeedup);
+        row(
+                "  speedup",
+                "%.1f",
+                speedups,
+                hasTarget ? ">= " + minSpeedup : "",
+                hasTarget && Medians.of(speedups, time -> time) < minSpeedup);
     }
 
     private void rates(String name, List<DurableWrites.Rate> rates) {
-        List<Double> perSecond = rates.stream().map(DurableWrites.Rate::perSecond).toList();
-        table.row(name, text("%,.0f/s", Medians.of(perSecond, rate -> rate)), text("%,.0f/s", min(perSecond)),
-                text("%,.0f/s", max(perSecond)), "", text("%.1f", Medians.of(rates, DurableWrites.Rate::writesPerSync)),
-                text("%.2f", Medians.of(rates, DurableWrites.Rate::syncMillis)), "");
+        List<Double> perSecond =
+                rates.stream().map(DurableWrites.Rate::perSecond).toList();
+        table.row(
+                name,
+                text("%,.0f/s", Medians.of(perSecond, rate -> rate)),
+                text("%,.0f/s", min(perSecond)),
+                text("%,.0f/s", max(perSecond)),
+                "",
+                text("%.1f", Medians.of(rates, DurableWrites.Rate::writesPerSync)),
+                text("%.2f", Medians.of(rates, DurableWrites.Rate::syncMillis)),
+                "");
     }
 
     private void row(String name, String format, List<Double> values, String target, boolean missed) {
-        table.row(name, text(format, Medians.of(values, value -> value)), text(format, min(values)),
-                text(format, max(values)), target, "", "", missed ? "MISSED" : "");
+        table.row(
+                name,
+                text(format, Medians.of(values, value -> value)),
+                text(format, min(values)),
+                text(format, max(values)),
+                target,
+                "",
+                "",
+                missed ? "MISSED" : "");
     }
 
     private static double min(List<Double> values) {

@@ -16,8 +16,7 @@ import java.util.Map;
  * @param delay latency added to each sync, to simulate a slower disk
  * @param directory parent of the data directories, on the disk under test
  */
-record StorageOptions(
-        int needles, int rounds, int seconds, int writers, int volumes, Duration delay, Path directory) {
+record StorageOptions(int needles, int rounds, int seconds, int writers, int volumes, Duration delay, Path directory) {
     static final String USAGE = "usage: bench storage [-needles=10000000] [-rounds=5] [-seconds=2] [-writers=64]"
             + " [-volumes=7] [-delay-ms=2] [-dir=<parent of data directories>]";
 
@@ -32,7 +31,8 @@ record StorageOptions(
 
     private static void checkRange(String name, long value, long min, long max) {
         if (value < min || value > max) {
-            throw new IllegalArgumentException("-" + name + " must be between " + min + " and " + max + ", got " + value);
+            throw new IllegalArgumentException(
+                    "-" + name + " must be between " + min + " and " + max + ", got " + value);
         }
     }
 
@@ -56,7 +56,8 @@ record StorageOptions(
                 number(flags, "volumes", 7),
                 Duration.ofMillis(number(flags, "delay-ms", 2)),
                 Path.of(take(flags, "dir", System.getProperty("java.io.tmpdir"))));
-        if (!flags.isEmpty()) throw invalidArgument("-" + flags.keySet().iterator().next());
+        if (!flags.isEmpty())
+            throw invalidArgument("-" + flags.keySet().iterator().next());
         return options;
     }
 

@@ -23,9 +23,11 @@ final class BareCassandra implements BareClient {
      */
     BareCassandra(CqlSession session) {
         this.session = session;
-        this.insert = session.prepare("INSERT INTO filemeta (dirhash, directory, name, meta) VALUES (?, ?, ?, ?) USING TTL 0");
+        this.insert = session.prepare(
+                "INSERT INTO filemeta (dirhash, directory, name, meta) VALUES (?, ?, ?, ?) USING TTL 0");
         this.find = session.prepare("SELECT meta FROM filemeta WHERE dirhash = ? AND directory = ? AND name = ?");
-        this.list = session.prepare("SELECT name, meta FROM filemeta WHERE dirhash = ? AND directory = ? AND name > ? LIMIT ?");
+        this.list = session.prepare(
+                "SELECT name, meta FROM filemeta WHERE dirhash = ? AND directory = ? AND name > ? LIMIT ?");
     }
 
     @Override
@@ -41,18 +43,24 @@ final class BareCassandra implements BareClient {
     }
 
     private BoundStatement bound(EntryRow row) {
-        return insert.bind((long) row.directory().hashCode(), row.directory(), row.name(), ByteBuffer.wrap(row.value()));
+        return insert.bind(
+                (long) row.directory().hashCode(), row.directory(), row.name(), ByteBuffer.wrap(row.value()));
     }
 
     @Override
     public int find(String directory, String name) {
         return Objects.requireNonNull(Objects.requireNonNull(
-                session.execute(find.bind((long) directory.hashCode(), directory, name)).one()).getByteBuffer(0)).remaining();
+                                session.execute(find.bind((long) directory.hashCode(), directory, name))
+                                        .one())
+                        .getByteBuffer(0))
+                .remaining();
     }
 
     @Override
     public int list(String directory, String from, int limit) {
-        return session.execute(list.bind((long) directory.hashCode(), directory, from, limit)).all().size();
+        return session.execute(list.bind((long) directory.hashCode(), directory, from, limit))
+                .all()
+                .size();
     }
 
     @Override

@@ -10,7 +10,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol.Command;
 
-
 /** Stores a value per path, and a sorted set of names per directory. */
 final class BareRedis implements BareClient {
     private static final byte[] LAST = {'+'};

@@ -21,15 +21,18 @@ final class BareSql implements BareClient {
         boolean isPostgres = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
         String begin = "INSERT INTO filemeta (dirhash, name, directory, meta) VALUES (?, ?, ?, ?) ";
         String end = isPostgres
-                ? "ON CONFLICT (dirhash, name) DO UPDATE SET meta = EXCLUDED.meta" : "ON DUPLICATE KEY UPDATE meta = VALUES(meta)";
+                ? "ON CONFLICT (dirhash, name) DO UPDATE SET meta = EXCLUDED.meta"
+                : "ON DUPLICATE KEY UPDATE meta = VALUES(meta)";
         this.insert = connection.prepareStatement(begin + end);
         this.insertTwo = connection.prepareStatement(begin + ", (?, ?, ?, ?) " + end);
-        this.find = connection.prepareStatement("SELECT meta FROM filemeta WHERE dirhash = ? AND name = ? AND directory = ?");
+        this.find = connection.prepareStatement(
+                "SELECT meta FROM filemeta WHERE dirhash = ? AND name = ? AND directory = ?");
         this.list = connection.prepareStatement(
                 "SELECT name, meta FROM filemeta WHERE dirhash = ? AND name > ? AND directory = ? ORDER BY name LIMIT ?");
     }
 
-    private static void bindKey(PreparedStatement statement, int first, String directory, String name) throws SQLException {
+    private static void bindKey(PreparedStatement statement, int first, String directory, String name)
+            throws SQLException {
         statement.setLong(first, directory.hashCode());
         statement.setString(first + 1, name);
         statement.setString(first + 2, directory);

@@ -2,19 +2,19 @@ package dev.kelpfs.benchmarks.stores;
 
 import dev.kelpfs.benchmarks.stores.BareClient.EntryRow;
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.entry.EntryCodec;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filerstore.StoreSettings;
 import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.WriteOptions;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.store.external.DatabaseChoice;
 import dev.kelpfs.namespace.store.external.ExternalStore;
-import dev.kelpfs.filerstore.StoreSettings;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -36,9 +36,18 @@ import java.util.stream.IntStream;
 final class MeasuredStore implements AutoCloseable {
     private static final int PAGE = 100;
     private static final Entry FILE = Entry.newBuilder()
-            .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setMtime(1_700_000_000L).setFileSize(1024))
-            .addChunks(FileChunk.newBuilder().setSize(1024).setModifiedTsNs(1).setETag("rL0Y20zC+Fzt72VPzMSk2A==")
-                    .setFid(FileId.newBuilder().setVolumeId(3).setFileKey(123_456).setCookie(789)))
+            .setAttributes(FuseAttributes.newBuilder()
+                    .setFileMode(0644)
+                    .setMtime(1_700_000_000L)
+                    .setFileSize(1024))
+            .addChunks(FileChunk.newBuilder()
+                    .setSize(1024)
+                    .setModifiedTsNs(1)
+                    .setETag("rL0Y20zC+Fzt72VPzMSk2A==")
+                    .setFid(FileId.newBuilder()
+                            .setVolumeId(3)
+                            .setFileKey(123_456)
+                            .setCookie(789)))
             .build();
 
     /** Calls per second. */
@@ -50,6 +59,7 @@ final class MeasuredStore implements AutoCloseable {
     private final byte[] value = EntryCodec.encode(FILE);
     /** A sample event, as the filer writes it. */
     private final byte[] event;
+
     private final AtomicLong events = new AtomicLong();
     private final int[] inserted;
     private final int[] bareInserted;
@@ -62,29 +72,43 @@ final class MeasuredStore implements AutoCloseable {
     MeasuredStore(StoreSettings settings, List<BareClient> bare) throws IOException, NamespaceException {
         InstantSource clock = InstantSource.system();
         this.store = ExternalStore.open(
-                new DatabaseChoice(settings, MeasuredStore.class.getClassLoader()), clock, Ticker.system(), new Seed(1).random());
-        this.names = Namespace.open(store, ChangeLog.open(store, clock, new Seed(1).random()), clock,
-                new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE);
+                new DatabaseChoice(settings, MeasuredStore.class.getClassLoader()),
+                clock,
+                Ticker.system(),
+                new Seed(1).random());
+        this.names = Namespace.open(
+                store,
+                ChangeLog.open(store, clock, new Seed(1).random()),
+                clock,
+                new BucketPaths(EntryPath.parse("/buckets")),
+                () -> PathRules.NONE);
         this.bare = List.copyOf(bare);
         this.inserted = new int[bare.size()];
         this.bareInserted = new int[bare.size()];
         EntryPath first = EntryPath.parse("/for-" + bare.size()).child(name(0));
-        this.event = names.create(first, FILE, WriteOptions.DEFAULT).event().orElseThrow().toByteArray();
+        this.event = names.create(first, FILE, WriteOptions.DEFAULT)
+                .event()
+                .orElseThrow()
+                .toByteArray();
     }
-
 
     /** Measures the filer. Creates write their change events too, and reads bypass the filer's cache. */
     Rates filer(StoreLoad load) throws Exception {
-        List<EntryPath> directories = IntStream.range(0, bare.size()).mapToObj(client -> EntryPath.parse("/filer-" + client)).toList();
-        double inserts = load.run(inserted, (client, number) ->
-                names.create(directories.get(client).child(name(number)), FILE, WriteOptions.DEFAULT));
+        List<EntryPath> directories = IntStream.range(0, bare.size())
+                .mapToObj(client -> EntryPath.parse("/filer-" + client))
+                .toList();
+        double inserts = load.run(
+                inserted,
+                (client, number) ->
+                        names.create(directories.get(client).child(name(number)), FILE, WriteOptions.DEFAULT));
         double finds = load.run(new int[bare.size()], (client, number) -> {
             String name = name(number % inserted[client]);
             if (store.find(directories.get(client).child(name)).isEmpty()) throw new IOException(name + " is missing");
         });
         double listings = load.run(new int[bare.size()], (client, number) -> {
             int[] seen = new int[1];
-            NameRange names = NameRange.after(name(number % from(inserted[client]))).expecting(PAGE);
+            NameRange names =
+                    NameRange.after(name(number % from(inserted[client]))).expecting(PAGE);
             store.list(directories.get(client), names, entry -> ++seen[0] < PAGE);
             requirePage(seen[0], inserted[client]);
         });
@@ -106,14 +130,22 @@ final class MeasuredStore implements AutoCloseable {
 
     /** Measures the raw driver with the same rows as the filer. */
     Rates bare(StoreLoad load) throws Exception {
-        double inserts = load.run(bareInserted, (client, number) -> bare.get(client).insert(entry(client, number),
-                new EntryRow("bare.events", HexFormat.of().toHexDigits(events.incrementAndGet()), event)));
+        double inserts = load.run(
+                bareInserted,
+                (client, number) -> bare.get(client)
+                        .insert(
+                                entry(client, number),
+                                new EntryRow(
+                                        "bare.events", HexFormat.of().toHexDigits(events.incrementAndGet()), event)));
         double finds = load.run(new int[bare.size()], (client, number) -> {
             int size = bare.get(client).find("/bare-" + client, name(number % bareInserted[client]));
             if (size != value.length) throw new IOException("value has " + size + " bytes, expected " + value.length);
         });
-        double listings = load.run(new int[bare.size()], (client, number) -> requirePage(
-                bare.get(client).list("/bare-" + client, name(number % from(bareInserted[client])), PAGE), bareInserted[client]));
+        double listings = load.run(
+                new int[bare.size()],
+                (client, number) -> requirePage(
+                        bare.get(client).list("/bare-" + client, name(number % from(bareInserted[client])), PAGE),
+                        bareInserted[client]));
         return new Rates(inserts, finds, listings);
     }
 
@@ -123,7 +155,8 @@ final class MeasuredStore implements AutoCloseable {
     }
 
     private static void requirePage(int seen, int inserted) throws IOException {
-        if (seen < Math.min(PAGE, inserted - 1)) throw new IOException("page has " + seen + " of " + inserted + " entries");
+        if (seen < Math.min(PAGE, inserted - 1))
+            throw new IOException("page has " + seen + " of " + inserted + " entries");
     }
 
     private static String name(int number) {

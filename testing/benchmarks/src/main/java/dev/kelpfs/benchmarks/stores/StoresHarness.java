@@ -80,7 +80,8 @@ public final class StoresHarness {
             }
             default -> {
                 try (SqlServer server = database.equals("postgres")
-                        ? SqlServer.postgres(directory.path()) : SqlServer.mariadb(directory.path())) {
+                        ? SqlServer.postgres(directory.path())
+                        : SqlServer.mariadb(directory.path())) {
                     measure(database, server.emptyDatabase(), () -> new BareSql(server.connect()));
                 }
             }
@@ -89,23 +90,31 @@ public final class StoresHarness {
 
     private void cassandra(CassandraServer server) throws Exception {
         try (CqlSession session = session(server, "system")) {
-            session.execute("CREATE KEYSPACE " + KEYSPACE + " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
-            session.execute("CREATE TABLE " + KEYSPACE + ".filemeta (dirhash bigint, directory varchar, name varchar, meta blob,"
+            session.execute("CREATE KEYSPACE " + KEYSPACE
+                    + " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+            session.execute("CREATE TABLE " + KEYSPACE
+                    + ".filemeta (dirhash bigint, directory varchar, name varchar, meta blob,"
                     + " PRIMARY KEY ((dirhash, directory), name)) WITH CLUSTERING ORDER BY (name ASC)");
         }
         try (CqlSession session = session(server, KEYSPACE)) {
             BareClient shared = new BareCassandra(session);
-            measure("cassandra", StoreSettings.of("cassandra2", Map.of("hosts", server.address(), "keyspace", KEYSPACE)), () -> shared);
+            measure(
+                    "cassandra",
+                    StoreSettings.of("cassandra2", Map.of("hosts", server.address(), "keyspace", KEYSPACE)),
+                    () -> shared);
         }
     }
 
     private static CqlSession session(CassandraServer server, String keyspace) {
         String[] address = server.address().split(":");
-        return CqlSession.builder().addContactPoint(new InetSocketAddress(address[0], Integer.parseInt(address[1])))
-                .withLocalDatacenter("datacenter1").withKeyspace(keyspace)
+        return CqlSession.builder()
+                .addContactPoint(new InetSocketAddress(address[0], Integer.parseInt(address[1])))
+                .withLocalDatacenter("datacenter1")
+                .withKeyspace(keyspace)
                 .withConfigLoader(DriverConfigLoader.programmaticBuilder()
                         .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "LOCAL_QUORUM")
-                        .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(30)).build())
+                        .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(30))
+                        .build())
                 .build();
     }
 
@@ -126,8 +135,14 @@ public final class StoresHarness {
                 MeasuredStore.Rates one = store.filer(load);
                 MeasuredStore.Rates other = store.bare(load);
                 double withoutEvents = store.bareEntries(load);
-                System.out.printf(Locale.ROOT,
-                        "%s round %d: filer %s, driver %s, without events %.0f%n", database, round, one, other, withoutEvents);
+                System.out.printf(
+                        Locale.ROOT,
+                        "%s round %d: filer %s, driver %s, without events %.0f%n",
+                        database,
+                        round,
+                        one,
+                        other,
+                        withoutEvents);
                 if (round == 0) continue;
                 entries.add(withoutEvents);
                 filer.add(one);
@@ -137,16 +152,25 @@ public final class StoresHarness {
         row(database + ": creates, with events", filer, driver, MeasuredStore.Rates::inserts);
         double created = Medians.of(filer, MeasuredStore.Rates::inserts);
         double withoutEvents = Medians.of(entries, Double::doubleValue);
-        table.row(database + ": creates, driver without events", rate(created), rate(withoutEvents), share(created, withoutEvents), "");
+        table.row(
+                database + ": creates, driver without events",
+                rate(created),
+                rate(withoutEvents),
+                share(created, withoutEvents),
+                "");
         row(database + ": lookups", filer, driver, MeasuredStore.Rates::finds);
         row(database + ": listings of 100 entries", filer, driver, MeasuredStore.Rates::listings);
     }
 
     private void row(
-            String label, List<MeasuredStore.Rates> filer, List<MeasuredStore.Rates> driver, ToDoubleFunction<MeasuredStore.Rates> rate) {
+            String label,
+            List<MeasuredStore.Rates> filer,
+            List<MeasuredStore.Rates> driver,
+            ToDoubleFunction<MeasuredStore.Rates> rate) {
         double one = Medians.of(filer, rate);
         double other = Medians.of(driver, rate);
-        table.row(label, rate(one), rate(other), share(one, other), "80 %" + (one < MIN_RATIO * other ? " MISSED" : ""));
+        table.row(
+                label, rate(one), rate(other), share(one, other), "80 %" + (one < MIN_RATIO * other ? " MISSED" : ""));
     }
 
     private static String rate(double calls) {

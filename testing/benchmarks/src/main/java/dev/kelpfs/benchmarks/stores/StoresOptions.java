@@ -33,12 +33,14 @@ record StoresOptions(List<String> databases, int clients, int rounds, Duration d
             else if (argument.startsWith("-seconds=")) seconds = number(argument, value, 600);
             else throw new IllegalArgumentException("unknown option " + argument + "\n" + USAGE);
         }
-        if (ALL.containsAll(databases)) return new StoresOptions(databases, clients, rounds, Duration.ofSeconds(seconds));
+        if (ALL.containsAll(databases))
+            return new StoresOptions(databases, clients, rounds, Duration.ofSeconds(seconds));
         throw new IllegalArgumentException("-only must be a subset of " + ALL + ", got " + databases + "\n" + USAGE);
     }
 
     private static int number(String argument, String value, int max) {
-        if (value.matches("[0-9]{1,4}") && Integer.parseInt(value) >= 1 && Integer.parseInt(value) <= max) return Integer.parseInt(value);
+        if (value.matches("[0-9]{1,4}") && Integer.parseInt(value) >= 1 && Integer.parseInt(value) <= max)
+            return Integer.parseInt(value);
         throw new IllegalArgumentException("expected a number between 1 and " + max + " in " + argument + "\n" + USAGE);
     }
 }

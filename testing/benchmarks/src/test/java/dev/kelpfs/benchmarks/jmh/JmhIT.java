@@ -18,17 +18,20 @@ class JmhIT {
         // Allow concurrent JMH runs, because the results are ignored.
         System.setProperty("jmh.ignoreLock", "true");
         Collection<RunResult> results = new Runner(new OptionsBuilder()
-                .include(JmhIT.class.getPackageName())
-                .forks(0)
-                .warmupIterations(0)
-                .measurementIterations(1)
-                .measurementTime(TimeValue.milliseconds(5))
-                .param("keys", "100")
-                .param("dataBytes", "100")
-                .param("indexes", "10")
-                .shouldFailOnError(true)
-                .build()).run();
+                        .include(JmhIT.class.getPackageName())
+                        .forks(0)
+                        .warmupIterations(0)
+                        .measurementIterations(1)
+                        .measurementTime(TimeValue.milliseconds(5))
+                        .param("keys", "100")
+                        .param("dataBytes", "100")
+                        .param("indexes", "10")
+                        .shouldFailOnError(true)
+                        .build())
+                .run();
         assertThat(results).hasSize(BENCHMARKS);
-        assertThat(results).allSatisfy(result -> assertThat(result.getPrimaryResult().getSampleCount()).isPositive());
+        assertThat(results)
+                .allSatisfy(result ->
+                        assertThat(result.getPrimaryResult().getSampleCount()).isPositive());
     }
 }

@@ -61,7 +61,8 @@ class LoadGeneratorTest {
         for (int thread = 0; thread < 2; thread++) {
             Supplier<byte[]> own = targets.of(thread, 2);
             int share = thread == 0 ? 2 : 3;
-            for (int i = 0; i < share; i++) assertThat(seen.add(Arrays.toString(own.get()))).isTrue();
+            for (int i = 0; i < share; i++)
+                assertThat(seen.add(Arrays.toString(own.get()))).isTrue();
             assertThat(seen.add(Arrays.toString(own.get()))).as("second pass").isFalse();
         }
         assertThat(seen).hasSize(5);
@@ -72,20 +73,32 @@ class LoadGeneratorTest {
         LoadResult result = WrkLoad.parse("Running 1s test\n  2 threads\nkelp-load 1000 3 2000000 640 5100\n");
         assertThat(result).isEqualTo(new LoadResult(1000, 3, Duration.ofSeconds(2), 640_000, 5_100_000));
         assertThat(result.perSecond()).isEqualTo(500);
-        assertThatThrownBy(() -> WrkLoad.parse("unable to connect")).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> WrkLoad.parse("unable to connect"))
+                .isInstanceOf(IOException.class)
                 .hasMessageContaining("unable to connect");
     }
 
-    private static void shortLoad(LoadGenerator generator, TestDirectory directory, Duration duration) throws Exception {
+    private static void shortLoad(LoadGenerator generator, TestDirectory directory, Duration duration)
+            throws Exception {
         try (CeilingServer server = CeilingServer.start(ANY, 1)) {
             for (Workload workload : List.of(
                     Workload.get(server.address(), targets(directory)),
-                    new Workload(server.address(), "POST", targets(directory), Workload.Order.SEQUENTIAL,
-                            List.of("Content-Type: text/plain"), new byte[3000]))) {
-                LoadResult result = Await.value("a load run with responses", Await.MAX_TIMEOUT, () -> Optional
-                        .of(generator.run(workload, 5, duration)).filter(load -> load.requests() >= 5 || load.failures() > 0));
+                    new Workload(
+                            server.address(),
+                            "POST",
+                            targets(directory),
+                            Workload.Order.SEQUENTIAL,
+                            List.of("Content-Type: text/plain"),
+                            new byte[3000]))) {
+                LoadResult result = Await.value(
+                        "a load run with responses",
+                        Await.MAX_TIMEOUT,
+                        () -> Optional.of(generator.run(workload, 5, duration))
+                                .filter(load -> load.requests() >= 5 || load.failures() > 0));
                 assertThat(result.failures()).as(generator.describe()).isZero();
-                assertThat(result.p99Nanos()).isGreaterThanOrEqualTo(result.p50Nanos()).isPositive();
+                assertThat(result.p99Nanos())
+                        .isGreaterThanOrEqualTo(result.p50Nanos())
+                        .isPositive();
                 assertThat(result.elapsed()).isGreaterThanOrEqualTo(duration.dividedBy(2));
             }
         }

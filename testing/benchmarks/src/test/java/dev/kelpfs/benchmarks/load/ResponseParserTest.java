@@ -34,8 +34,10 @@ class ResponseParserTest {
 
     @Test
     void rejectsUnsupportedResponses() {
-        for (String bad : List.of("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n", "SSH-2.0-OpenSSH_9\r\n\r\n")) {
-            assertThatThrownBy(() -> new ResponseParser().accept(ByteBuffer.wrap(bad.getBytes(StandardCharsets.US_ASCII))))
+        for (String bad :
+                List.of("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n", "SSH-2.0-OpenSSH_9\r\n\r\n")) {
+            assertThatThrownBy(
+                            () -> new ResponseParser().accept(ByteBuffer.wrap(bad.getBytes(StandardCharsets.US_ASCII))))
                     .isInstanceOf(IOException.class);
         }
     }

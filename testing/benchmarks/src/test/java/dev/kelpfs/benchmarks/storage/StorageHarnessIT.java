@@ -19,9 +19,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class StorageHarnessIT {
     @Test
     void measuresAVolumeAndDurableWrites(TestDirectory directory) throws Exception {
-        StorageOptions options = StorageOptions.parse("-needles=1000", "-rounds=1", "-seconds=1", "-writers=4", "-volumes=1",
-                "-delay-ms=0", "-dir=" + directory.path());
-        List<String> lines = StorageHarness.run(options, Ticker.system()).lines().toList();
+        StorageOptions options = StorageOptions.parse(
+                "-needles=1000",
+                "-rounds=1",
+                "-seconds=1",
+                "-writers=4",
+                "-volumes=1",
+                "-delay-ms=0",
+                "-dir=" + directory.path());
+        List<String> lines =
+                StorageHarness.run(options, Ticker.system()).lines().toList();
         assertThat(lines).anySatisfy(line -> assertThat(line).contains("append", "1,000 needles", "/s"));
         assertThat(lines).anySatisfy(line -> assertThat(line).contains("open, 1,000 needles", " s |"));
         assertThat(lines).anySatisfy(line -> assertThat(line).contains("fsync, 4 writers, 1 volume, this disk", "/s"));
@@ -35,7 +42,8 @@ class StorageHarnessIT {
         try (OpenedStore opened = OpenedStore.open(RealDisk.create(), directory.path(), Ticker.system())) {
             for (long number = 0; number < files.files(); number++) {
                 FileId id = files.id(number);
-                FindResult found = opened.store().volume(id.volume()).orElseThrow().find(id.key());
+                FindResult found =
+                        opened.store().volume(id.volume()).orElseThrow().find(id.key());
                 assertThat(found instanceof FindResult.Deleted).isEqualTo(files.isDeleted(number));
                 if (!(found instanceof FindResult.Hit hit)) continue;
                 try (hit) {
@@ -48,7 +56,8 @@ class StorageHarnessIT {
     @Test
     void reportsInvalidOptions() {
         assertThatThrownBy(() -> StorageOptions.parse("-needels=5"))
-                .hasMessageContaining("needels").hasMessageContaining("usage");
+                .hasMessageContaining("needels")
+                .hasMessageContaining("usage");
         assertThatThrownBy(() -> StorageOptions.parse("-rounds=0")).hasMessageContaining("between 1 and 99");
         assertThatThrownBy(() -> StorageOptions.parse("-seconds=x")).hasMessageContaining("number");
     }

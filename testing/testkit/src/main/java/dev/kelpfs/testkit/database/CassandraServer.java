@@ -24,16 +24,34 @@ import java.util.stream.Stream;
 public final class CassandraServer implements DatabaseServer {
     /** Startup takes about 20 seconds of CPU time, and much longer on a busy machine. */
     private static final int START_TIMEOUT_MINUTES = 5;
+
     private static final List<String> EXPORTS = List.of(
-            "java.base/jdk.internal.misc", "java.base/jdk.internal.ref", "java.base/sun.nio.ch",
+            "java.base/jdk.internal.misc",
+            "java.base/jdk.internal.ref",
+            "java.base/sun.nio.ch",
             "java.management.rmi/com.sun.jmx.remote.internal.rmi",
-            "java.rmi/sun.rmi.registry", "java.rmi/sun.rmi.server", "java.sql/java.sql", "jdk.unsupported/sun.misc");
+            "java.rmi/sun.rmi.registry",
+            "java.rmi/sun.rmi.server",
+            "java.sql/java.sql",
+            "jdk.unsupported/sun.misc");
     private static final List<String> OPENS = List.of(
-            "java.base/java.lang.module", "java.base/jdk.internal.loader", "java.base/jdk.internal.ref", "java.base/jdk.internal.reflect",
-            "java.base/jdk.internal.math", "java.base/jdk.internal.module", "java.base/jdk.internal.util.jar",
-            "jdk.management/com.sun.management.internal", "java.base/sun.nio.ch", "java.base/java.io", "java.base/java.lang",
-            "java.base/java.lang.reflect", "java.base/java.util", "java.base/java.util.concurrent", "java.base/java.util.concurrent.atomic",
-            "java.base/java.nio", "java.base/java.net");
+            "java.base/java.lang.module",
+            "java.base/jdk.internal.loader",
+            "java.base/jdk.internal.ref",
+            "java.base/jdk.internal.reflect",
+            "java.base/jdk.internal.math",
+            "java.base/jdk.internal.module",
+            "java.base/jdk.internal.util.jar",
+            "jdk.management/com.sun.management.internal",
+            "java.base/sun.nio.ch",
+            "java.base/java.io",
+            "java.base/java.lang",
+            "java.base/java.lang.reflect",
+            "java.base/java.util",
+            "java.base/java.util.concurrent",
+            "java.base/java.util.concurrent.atomic",
+            "java.base/java.nio",
+            "java.base/java.net");
 
     private final PortPair storage = PortPair.reserve();
     private final PortPair clients = PortPair.reserve();
@@ -73,17 +91,24 @@ public final class CassandraServer implements DatabaseServer {
                   ssl_context_factory:
                     class_name: org.apache.cassandra.security.PEMBasedSslContextFactory
                   keystore: D/server.pem
-                """.replace("D/", directory + "/").replace("STORAGE", String.valueOf(storage.http()))
+                """.replace("D/", directory + "/")
+                .replace("STORAGE", String.valueOf(storage.http()))
                 .replace("CLIENTS", String.valueOf(clients.http())));
         Files.writeString(directory.resolve("logback.xml"), """
                 <configuration><appender name="out" class="ch.qos.logback.core.ConsoleAppender">
                 <encoder><pattern>%d %m%n</pattern></encoder>
                 </appender><root level="INFO"><appender-ref ref="out"/></root></configuration>""");
         List<String> command = new ArrayList<>(List.of(
-                java.toString(), "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djdk.attach.allowAttachSelf=true",
-                "-Dcassandra.jmx.local.port=" + clients.grpc(), "-Dcassandra.skip_wait_for_gossip_to_settle=0",
+                java.toString(),
+                "-Xmx512m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Djdk.attach.allowAttachSelf=true",
+                "-Dcassandra.jmx.local.port=" + clients.grpc(),
+                "-Dcassandra.skip_wait_for_gossip_to_settle=0",
                 "-Dcassandra.initial_token=0",
-                "-Dio.netty.tryReflectionSetAccessible=true", "-Dcassandra.config=file://" + directory.resolve("cassandra.yaml"),
+                "-Dio.netty.tryReflectionSetAccessible=true",
+                "-Dcassandra.config=file://" + directory.resolve("cassandra.yaml"),
                 "-Dcassandra.storagedir=" + directory));
         EXPORTS.forEach(name -> command.add("--add-exports=" + name + "=ALL-UNNAMED"));
         OPENS.forEach(name -> command.add("--add-opens=" + name + "=ALL-UNNAMED"));
@@ -96,10 +121,12 @@ public final class CassandraServer implements DatabaseServer {
     public static CassandraServer start(Path directory) throws IOException, InterruptedException {
         String jars = System.getProperty("kelp.cassandra", "");
         if (jars.isEmpty()) {
-            skip("skipping Cassandra tests: -Dkelp.cassandra is not set to a directory with the server jars;" + " files/namespace/real-databases downloads them");
+            skip("skipping Cassandra tests: -Dkelp.cassandra is not set to a directory with the server jars;"
+                    + " files/namespace/real-databases downloads them");
         }
         Optional<Path> java = java17();
-        if (java.isEmpty()) skip("skipping Cassandra tests: Java 17 is required but was not found in JAVA17_HOME or /usr/lib/jvm");
+        if (java.isEmpty())
+            skip("skipping Cassandra tests: Java 17 is required but was not found in JAVA17_HOME or /usr/lib/jvm");
         return new CassandraServer(java.orElseThrow(), Path.of(jars), directory);
     }
 
@@ -120,7 +147,8 @@ public final class CassandraServer implements DatabaseServer {
         }
         for (Path home : homes) {
             Path release = home.resolve("release");
-            boolean is17 = Files.isReadable(release) && Files.readString(release).contains("JAVA_VERSION=\"17");
+            boolean is17 =
+                    Files.isReadable(release) && Files.readString(release).contains("JAVA_VERSION=\"17");
             if (is17) return Optional.of(home.resolve("bin/java"));
         }
         return Optional.empty();
@@ -142,7 +170,7 @@ public final class CassandraServer implements DatabaseServer {
 
     private ManagedProcess start() throws InterruptedException {
         ManagedProcess started = ManagedProcess.start(plan);
-        for (int minute = 1;; minute++) {
+        for (int minute = 1; ; minute++) {
             try {
                 started.awaitUntil("Cassandra accepts connections", Await.MAX_TIMEOUT, () -> {
                     try (Socket socket = new Socket("127.0.0.1", clients.http())) {

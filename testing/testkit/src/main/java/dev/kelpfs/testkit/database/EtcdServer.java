@@ -37,10 +37,27 @@ public final class EtcdServer implements DatabaseServer {
         PortPair ports = PortPair.reserve();
         String clients = "http://127.0.0.1:" + ports.http();
         String members = "http://127.0.0.1:" + ports.grpc();
-        return new EtcdServer(ports, ProcessPlan.of("etcd", directory, List.of(
-                executable.toString(), "--data-dir", directory.resolve("data").toString(), "--max-request-bytes", "10485760",
-                "--listen-client-urls", clients, "--advertise-client-urls", clients,
-                "--listen-peer-urls", members, "--initial-advertise-peer-urls", members, "--initial-cluster", "default=" + members)));
+        return new EtcdServer(
+                ports,
+                ProcessPlan.of(
+                        "etcd",
+                        directory,
+                        List.of(
+                                executable.toString(),
+                                "--data-dir",
+                                directory.resolve("data").toString(),
+                                "--max-request-bytes",
+                                "10485760",
+                                "--listen-client-urls",
+                                clients,
+                                "--advertise-client-urls",
+                                clients,
+                                "--listen-peer-urls",
+                                members,
+                                "--initial-advertise-peer-urls",
+                                members,
+                                "--initial-cluster",
+                                "default=" + members)));
     }
 
     @Override
@@ -50,10 +67,16 @@ public final class EtcdServer implements DatabaseServer {
 
     private ManagedProcess start() throws InterruptedException {
         ManagedProcess started = ManagedProcess.start(plan);
-        HttpRequest health = HttpRequest.newBuilder(URI.create("http://" + address() + "/health")).timeout(Duration.ofSeconds(5)).build();
+        HttpRequest health = HttpRequest.newBuilder(URI.create("http://" + address() + "/health"))
+                .timeout(Duration.ofSeconds(5))
+                .build();
         try (HttpClient http = HttpClient.newHttpClient()) {
-            started.awaitUntil("etcd is healthy", Duration.ofSeconds(60), () ->
-                    http.send(health, HttpResponse.BodyHandlers.ofString()).body().contains("\"true\""));
+            started.awaitUntil(
+                    "etcd is healthy",
+                    Duration.ofSeconds(60),
+                    () -> http.send(health, HttpResponse.BodyHandlers.ofString())
+                            .body()
+                            .contains("\"true\""));
         }
         return started;
     }

@@ -31,10 +31,48 @@ import org.junit.jupiter.api.Timeout;
 public abstract class FilerStoreContract {
     /** Names that databases tend to case-fold, trim, escape or sort in their own ways. */
     public static final List<String> DIFFICULT_NAMES = List.of(
-            "a", "A", "a ", " a", "a\t", "a\n", "a.", "\u00e1", "a\u0301", "\u00df", "ss", "SS",
-            "%", "_", "a%", "a_b", "a*b", "[a]", "'", "\"",
-            "\\", "\\0", "-", "+", "(a", "null", "NULL", "0", "00", "1e3", "\u0001", "\u007f", "\u0130", "i", "I", "\uFF5E",
-            "\uD83D\uDE00", "\uD83D\uDE01", "\u4e2d\u6587", "x".repeat(255), "\u4e2d".repeat(85));
+            "a",
+            "A",
+            "a ",
+            " a",
+            "a\t",
+            "a\n",
+            "a.",
+            "\u00e1",
+            "a\u0301",
+            "\u00df",
+            "ss",
+            "SS",
+            "%",
+            "_",
+            "a%",
+            "a_b",
+            "a*b",
+            "[a]",
+            "'",
+            "\"",
+            "\\",
+            "\\0",
+            "-",
+            "+",
+            "(a",
+            "null",
+            "NULL",
+            "0",
+            "00",
+            "1e3",
+            "\u0001",
+            "\u007f",
+            "\u0130",
+            "i",
+            "I",
+            "\uFF5E",
+            "\uD83D\uDE00",
+            "\uD83D\uDE01",
+            "\u4e2d\u6587",
+            "x".repeat(255),
+            "\u4e2d".repeat(85));
+
     private static final int LARGE_BYTES = 2 << 20;
     private static final int READERS = 4;
 
@@ -98,7 +136,8 @@ public abstract class FilerStoreContract {
         assertEquals(all.subList(2999, 3000), names("/big", "f2999", true, 200));
         assertEquals(List.of(), names("/big", "f2999", false, 200));
         assertEquals(List.of(), names("/none", "", false, 200));
-        assertEquals("v7", new String(store.list("/big", "f0007", true, 1).getFirst().value(), UTF_8));
+        assertEquals(
+                "v7", new String(store.list("/big", "f0007", true, 1).getFirst().value(), UTF_8));
     }
 
     @Test
@@ -115,7 +154,8 @@ public abstract class FilerStoreContract {
 
     @Test
     void clearsOneDirectory() throws IOException {
-        store.write(List.of(put("/d", "a", ""), put("/d", "b", ""), put("/d/a", "c", ""), put("/dd", "a", ""), put("/", "d", "")));
+        store.write(List.of(
+                put("/d", "a", ""), put("/d", "b", ""), put("/d/a", "c", ""), put("/dd", "a", ""), put("/", "d", "")));
         store.write(List.of(new RowChange.Clear("/d"), put("/e", "a", ""), new RowChange.Clear("/none")));
         assertEquals(List.of(), names("/d", "", false, 10));
         assertEquals(Optional.empty(), text("/d", "a"));
@@ -127,9 +167,10 @@ public abstract class FilerStoreContract {
 
     @Test
     void storesValuesByKey() throws IOException {
-        List<byte[]> keys = List.of(
-                "filer.store.id".getBytes(UTF_8), "filer.store.ie".getBytes(UTF_8), new byte[] {1},
-                new byte[] {0, (byte) 0xff, 1, 2, 3, 4, 5, 6, 7, (byte) 0x80, 0});
+        List<byte[]> keys =
+                List.of("filer.store.id".getBytes(UTF_8), "filer.store.ie".getBytes(UTF_8), new byte[] {1}, new byte[] {
+                    0, (byte) 0xff, 1, 2, 3, 4, 5, 6, 7, (byte) 0x80, 0
+                });
         List<RowChange> puts = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             assertTrue(store.value(keys.get(i)).isEmpty());
@@ -137,7 +178,8 @@ public abstract class FilerStoreContract {
         }
         store.write(puts);
         for (int i = 0; i < keys.size(); i++) {
-            assertArrayEquals(new byte[] {(byte) i, -1}, store.value(keys.get(i)).orElseThrow());
+            assertArrayEquals(
+                    new byte[] {(byte) i, -1}, store.value(keys.get(i)).orElseThrow());
         }
         store.write(List.of(new RowChange.PutValue(keys.get(0), new byte[0])));
         assertTrue(store.value(keys.get(0)).isEmpty());
@@ -149,7 +191,8 @@ public abstract class FilerStoreContract {
         byte[] large = new byte[LARGE_BYTES];
         new Random(1).nextBytes(large);
         store.write(List.of(
-                new RowChange.Put("/l", "large", large, 0), new RowChange.Put("/l", "hour", new byte[] {1}, 3600),
+                new RowChange.Put("/l", "large", large, 0),
+                new RowChange.Put("/l", "hour", new byte[] {1}, 3600),
                 new RowChange.Put("/l", "longest", new byte[0], Integer.MAX_VALUE)));
         assertArrayEquals(large, store.find("/l", "large").orElseThrow());
         assertEquals(List.of("hour", "large", "longest"), names("/l", "", false, 10));
@@ -211,6 +254,8 @@ public abstract class FilerStoreContract {
     }
 
     private List<String> names(String directory, String from, boolean inclusive, int limit) throws IOException {
-        return store.list(directory, from, inclusive, limit).stream().map(Row::name).toList();
+        return store.list(directory, from, inclusive, limit).stream()
+                .map(Row::name)
+                .toList();
     }
 }

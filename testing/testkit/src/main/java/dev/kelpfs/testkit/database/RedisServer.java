@@ -31,9 +31,22 @@ public final class RedisServer implements DatabaseServer {
      * @param options additional command-line options
      */
     public static RedisServer start(Path directory, String... options) throws InterruptedException {
-        return new RedisServer(PortPair.reserve(), ProcessPlan.of("redis", directory, List.of(
-                executable().toString(), "--dir", directory.toString(), "--save", "", "--appendonly", "yes", "--appendfsync", "always"))
-                .withArguments(options));
+        return new RedisServer(
+                PortPair.reserve(),
+                ProcessPlan.of(
+                                "redis",
+                                directory,
+                                List.of(
+                                        executable().toString(),
+                                        "--dir",
+                                        directory.toString(),
+                                        "--save",
+                                        "",
+                                        "--appendonly",
+                                        "yes",
+                                        "--appendfsync",
+                                        "always"))
+                        .withArguments(options));
     }
 
     /**
@@ -43,17 +56,24 @@ public final class RedisServer implements DatabaseServer {
      */
     public static RedisServer sentinel(Path configuration) throws InterruptedException {
         Path directory = requireNonNull(configuration.toAbsolutePath().getParent());
-        return new RedisServer(PortPair.reserve(), ProcessPlan.of("sentinel", directory, List.of(
-                executable().toString(), configuration.toString(), "--sentinel")));
+        return new RedisServer(
+                PortPair.reserve(),
+                ProcessPlan.of(
+                        "sentinel",
+                        directory,
+                        List.of(executable().toString(), configuration.toString(), "--sentinel")));
     }
 
     private static Path executable() {
-        return DatabaseServer.executable("redis-server").or(() -> DatabaseServer.executable("valkey-server")).orElseGet(() -> {
-            String reason = "skipping Redis tests: redis-server is not installed (Debian: apt install redis-server)";
-            // Maven reports nothing when a whole class is skipped.
-            System.out.println(reason);
-            return abort(reason);
-        });
+        return DatabaseServer.executable("redis-server")
+                .or(() -> DatabaseServer.executable("valkey-server"))
+                .orElseGet(() -> {
+                    String reason =
+                            "skipping Redis tests: redis-server is not installed (Debian: apt install redis-server)";
+                    // Maven reports nothing when a whole class is skipped.
+                    System.out.println(reason);
+                    return abort(reason);
+                });
     }
 
     @Override

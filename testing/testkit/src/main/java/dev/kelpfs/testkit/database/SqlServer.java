@@ -47,20 +47,51 @@ public final class SqlServer implements DatabaseServer {
         List<Path> versions = new ArrayList<>();
         if (Files.isDirectory(POSTGRES)) {
             try (DirectoryStream<Path> all = Files.newDirectoryStream(POSTGRES)) {
-                for (Path version : all) if (Files.isExecutable(version.resolve("bin/postgres"))) versions.add(version.resolve("bin"));
+                for (Path version : all)
+                    if (Files.isExecutable(version.resolve("bin/postgres"))) versions.add(version.resolve("bin"));
             }
         }
-        if (versions.isEmpty()) skip("skipping PostgreSQL tests: PostgreSQL is not installed (Debian: apt install postgresql)");
+        if (versions.isEmpty())
+            skip("skipping PostgreSQL tests: PostgreSQL is not installed (Debian: apt install postgresql)");
         Path bin = versions.getFirst();
         PortPair port = PortPair.reserve();
         Path data = directory.resolve("data");
         // PostgreSQL will not run as root.
         List<String> asUser = System.getProperty("user.name").equals("root")
-                ? List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups") : List.of();
+                ? List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups")
+                : List.of();
         if (!asUser.isEmpty()) run(directory, List.of("chown", "postgres", directory.toString()));
-        run(directory, with(asUser, bin + "/initdb", "-D", data.toString(), "-A", "trust", "-U", "kelp", "-N", "--locale=C.UTF-8"));
-        return new SqlServer(port, "postgres2", "kelp", ProcessPlan.of("postgres", directory, with(asUser, bin + "/postgres",
-                "-D", data.toString(), "-p", String.valueOf(port.http()), "-h", "127.0.0.1", "-k", directory.toString())));
+        run(
+                directory,
+                with(
+                        asUser,
+                        bin + "/initdb",
+                        "-D",
+                        data.toString(),
+                        "-A",
+                        "trust",
+                        "-U",
+                        "kelp",
+                        "-N",
+                        "--locale=C.UTF-8"));
+        return new SqlServer(
+                port,
+                "postgres2",
+                "kelp",
+                ProcessPlan.of(
+                        "postgres",
+                        directory,
+                        with(
+                                asUser,
+                                bin + "/postgres",
+                                "-D",
+                                data.toString(),
+                                "-p",
+                                String.valueOf(port.http()),
+                                "-h",
+                                "127.0.0.1",
+                                "-k",
+                                directory.toString())));
     }
 
     /**
@@ -70,15 +101,35 @@ public final class SqlServer implements DatabaseServer {
      */
     public static SqlServer mariadb(Path directory, String... options) throws IOException, InterruptedException {
         Path executable = DatabaseServer.executable("mariadbd").orElse(null);
-        if (executable == null) skip("skipping MariaDB tests: MariaDB is not installed (Debian: apt install mariadb-server)");
+        if (executable == null)
+            skip("skipping MariaDB tests: MariaDB is not installed (Debian: apt install mariadb-server)");
         PortPair port = PortPair.reserve();
         String user = System.getProperty("user.name");
-        run(directory, List.of("mariadb-install-db", "--no-defaults", "--user=" + user, "--datadir=" + directory.resolve("data"),
-                "--auth-root-authentication-method=normal", "--skip-test-db"));
-        return new SqlServer(port, "mysql2", "root", ProcessPlan.of("mariadb", directory, List.of(
-                requireNonNull(executable).toString(), "--no-defaults", "--user=" + user, "--datadir=" + directory.resolve("data"),
-                "--port=" + port.http(), "--bind-address=127.0.0.1", "--socket=" + directory.resolve("socket")))
-                .withArguments(options));
+        run(
+                directory,
+                List.of(
+                        "mariadb-install-db",
+                        "--no-defaults",
+                        "--user=" + user,
+                        "--datadir=" + directory.resolve("data"),
+                        "--auth-root-authentication-method=normal",
+                        "--skip-test-db"));
+        return new SqlServer(
+                port,
+                "mysql2",
+                "root",
+                ProcessPlan.of(
+                                "mariadb",
+                                directory,
+                                List.of(
+                                        requireNonNull(executable).toString(),
+                                        "--no-defaults",
+                                        "--user=" + user,
+                                        "--datadir=" + directory.resolve("data"),
+                                        "--port=" + port.http(),
+                                        "--bind-address=127.0.0.1",
+                                        "--socket=" + directory.resolve("socket")))
+                        .withArguments(options));
     }
 
     /** Skips the test and also prints the reason, because Maven reports nothing when a whole class is skipped. */
@@ -95,8 +146,11 @@ public final class SqlServer implements DatabaseServer {
 
     private static void run(Path directory, List<String> command) throws IOException, InterruptedException {
         Path log = directory.resolve("install.log");
-        Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+        Process process = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
         if (process.waitFor(2, TimeUnit.MINUTES) && process.exitValue() == 0) return;
         process.destroyForcibly();
         throw new IOException(command + " failed: " + Files.readString(log));
@@ -112,8 +166,17 @@ public final class SqlServer implements DatabaseServer {
         try (Connection connection = connect("")) {
             execute(connection, "CREATE DATABASE " + name);
         }
-        return StoreSettings.of(type, Map.of(
-                "hostname", "127.0.0.1", "port", String.valueOf(port.http()), "username", user, "database", name));
+        return StoreSettings.of(
+                type,
+                Map.of(
+                        "hostname",
+                        "127.0.0.1",
+                        "port",
+                        String.valueOf(port.http()),
+                        "username",
+                        user,
+                        "database",
+                        name));
     }
 
     /** Connects to the most recently created database. */
@@ -140,7 +203,8 @@ public final class SqlServer implements DatabaseServer {
     private ManagedProcess start() throws InterruptedException {
         for (int attempt = 1; attempt < MAX_STARTS; attempt++) {
             ManagedProcess started = ManagedProcess.start(plan);
-            started.awaitUntil("the server responds or exits", Await.MAX_TIMEOUT, () -> !started.isAlive() || isResponsive());
+            started.awaitUntil(
+                    "the server responds or exits", Await.MAX_TIMEOUT, () -> !started.isAlive() || isResponsive());
             if (started.isAlive()) return started;
             started.close();
         }

@@ -126,8 +126,10 @@ public final class ExchangeReplay {
         } catch (CallFailed failed) {
             String text = String.valueOf(failed.getMessage());
             if (!expected.has("error")) throw new AssertionError(method + ": " + text);
-            if (expected.get("error") instanceof JsonObject rule) JsonExpectation.matches(rule.get("matches").getAsString(), text, method);
-            else if (!text.startsWith(expected.get("error").getAsString() + ":")) throw new AssertionError(method + ": " + text);
+            if (expected.get("error") instanceof JsonObject rule)
+                JsonExpectation.matches(rule.get("matches").getAsString(), text, method);
+            else if (!text.startsWith(expected.get("error").getAsString() + ":"))
+                throw new AssertionError(method + ": " + text);
             return;
         }
         if (expected.has("error")) throw new AssertionError(method + ": expected an error, got " + response);
@@ -139,7 +141,10 @@ public final class ExchangeReplay {
         String[] line = step.get("request").getAsString().split(" ", 2);
         Map<String, String> headers = new LinkedHashMap<>();
         if (step.has("headers")) {
-            step.getAsJsonObject("headers").entrySet().forEach(header -> headers.put(header.getKey(), header.getValue().getAsString()));
+            step.getAsJsonObject("headers")
+                    .entrySet()
+                    .forEach(header ->
+                            headers.put(header.getKey(), header.getValue().getAsString()));
         }
         if (step.has("form")) headers.putIfAbsent("Content-Type", "multipart/form-data; boundary=" + BOUNDARY);
         byte[] body = step.has("form") ? form(step.getAsJsonObject("form")) : body(step);
@@ -150,22 +155,30 @@ public final class ExchangeReplay {
         if (expected.has("headers")) checkHeaders(expected.getAsJsonObject("headers"), response, context);
         checkBody(expected, response, context);
         if (expected.has("json")) JsonExpectation.check(expected.get("json"), JsonParser.parseString(text), context);
-        if (step.has("save")) save(step, text.startsWith("{") ? JsonParser.parseString(text) : new JsonObject(), response.headers());
+        if (step.has("save"))
+            save(step, text.startsWith("{") ? JsonParser.parseString(text) : new JsonObject(), response.headers());
     }
 
     private static void checkBody(JsonObject expected, RawResponse response, String context) {
-        boolean isMatch = (!expected.has("text") || response.text().equals(expected.get("text").getAsString()))
+        boolean isMatch = (!expected.has("text")
+                        || response.text().equals(expected.get("text").getAsString()))
                 && (!expected.has("base64") || Arrays.equals(response.body(), bytes(expected)))
-                && (!expected.has("length") || response.body().length == expected.get("length").getAsInt());
-        if (!isMatch) throw new AssertionError(context + ": unexpected body of " + response.body().length + " bytes: " + response.text());
-        if (expected.has("matches")) JsonExpectation.matches(expected.get("matches").getAsString(), response.text(), context);
+                && (!expected.has("length")
+                        || response.body().length == expected.get("length").getAsInt());
+        if (!isMatch)
+            throw new AssertionError(
+                    context + ": unexpected body of " + response.body().length + " bytes: " + response.text());
+        if (expected.has("matches"))
+            JsonExpectation.matches(expected.get("matches").getAsString(), response.text(), context);
     }
 
     private static void checkStatus(JsonElement expected, RawResponse response, String context) {
         boolean isMatch = expected.isJsonArray()
-                ? StreamSupport.stream(expected.getAsJsonArray().spliterator(), false).anyMatch(one -> one.getAsInt() == response.status())
+                ? StreamSupport.stream(expected.getAsJsonArray().spliterator(), false)
+                        .anyMatch(one -> one.getAsInt() == response.status())
                 : expected.getAsInt() == response.status();
-        if (!isMatch) throw new AssertionError("status " + response.status() + ", expected " + expected + "; " + context);
+        if (!isMatch)
+            throw new AssertionError("status " + response.status() + ", expected " + expected + "; " + context);
     }
 
     private static void checkHeaders(JsonObject expected, RawResponse response, String context) {
@@ -209,15 +222,21 @@ public final class ExchangeReplay {
         if (!step.has("save")) return;
         step.getAsJsonObject("save").entrySet().forEach(variable -> {
             String path = variable.getValue().getAsString();
-            variables.put(variable.getKey(), path.startsWith("header:")
-                    ? headers.getOrDefault(path.substring("header:".length()).toLowerCase(Locale.ROOT), "") : pick(json, path));
+            variables.put(
+                    variable.getKey(),
+                    path.startsWith("header:")
+                            ? headers.getOrDefault(
+                                    path.substring("header:".length()).toLowerCase(Locale.ROOT), "")
+                            : pick(json, path));
         });
     }
 
     private static String pick(JsonElement json, String path) {
         JsonElement found = json;
         for (String part : path.split("\\.")) {
-            found = found.isJsonArray() ? found.getAsJsonArray().get(Integer.parseInt(part)) : found.getAsJsonObject().get(part);
+            found = found.isJsonArray()
+                    ? found.getAsJsonArray().get(Integer.parseInt(part))
+                    : found.getAsJsonObject().get(part);
             if (found == null) throw new AssertionError("no " + path + " in " + json);
         }
         return found.getAsString();

@@ -22,9 +22,11 @@ final class JsonExpectation {
      */
     static void check(JsonElement expected, JsonElement actual, String path) {
         switch (expected) {
-            case JsonObject rule when isOnly(rule, "matches") -> matches(rule.get("matches").getAsString(), actual, path);
-            case JsonObject rule when isOnly(rule, "any") -> { }
-            case JsonObject rule when isOnly(rule, "items") -> {
+            case JsonObject rule
+            when isOnly(rule, "matches") -> matches(rule.get("matches").getAsString(), actual, path);
+            case JsonObject rule when isOnly(rule, "any") -> {}
+            case JsonObject rule
+            when isOnly(rule, "items") -> {
                 for (JsonElement item : rule.getAsJsonArray("items")) requireSome(item, actual, path);
             }
             case JsonObject members -> members(members, actual, path);
@@ -41,7 +43,8 @@ final class JsonExpectation {
     }
 
     private static void matches(String regex, JsonElement actual, String path) {
-        if (!actual.isJsonPrimitive()) throw new AssertionError(path + ": " + actual + " is not a string and cannot match " + regex);
+        if (!actual.isJsonPrimitive())
+            throw new AssertionError(path + ": " + actual + " is not a string and cannot match " + regex);
         matches(regex, actual.getAsString(), path);
     }
 
@@ -60,11 +63,13 @@ final class JsonExpectation {
     }
 
     private static void members(JsonObject expected, JsonElement actual, String path) {
-        if (!(actual instanceof JsonObject object)) throw new AssertionError(path + ": " + actual + " is not an object");
+        if (!(actual instanceof JsonObject object))
+            throw new AssertionError(path + ": " + actual + " is not an object");
         for (Map.Entry<String, JsonElement> member : expected.entrySet()) {
             String name = member.getKey();
             boolean mustBeAbsent = member.getValue() instanceof JsonObject rule && isOnly(rule, "absent");
-            if (mustBeAbsent && object.has(name)) throw new AssertionError(path + "." + name + " should be absent, got " + object.get(name));
+            if (mustBeAbsent && object.has(name))
+                throw new AssertionError(path + "." + name + " should be absent, got " + object.get(name));
             if (mustBeAbsent) continue;
             if (!object.has(name)) throw new AssertionError(path + "." + name + " is missing from " + object);
             check(member.getValue(), object.get(name), path + "." + name);

@@ -34,14 +34,17 @@ public final class RawHttpClient {
      *
      * @param address {@code host:port}
      */
-    public static RawResponse send(String address, String method, String target, Map<String, String> headers, byte[] body)
-            throws IOException {
+    public static RawResponse send(
+            String address, String method, String target, Map<String, String> headers, byte[] body) throws IOException {
         int colon = address.lastIndexOf(':');
         try (Socket socket = new Socket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)))) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: " + address + "\r\nConnection: close\r\n");
-            headers.forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
-            boolean hasLength = headers.keySet().stream().map(name -> name.toLowerCase(Locale.ROOT))
+            StringBuilder head = new StringBuilder(
+                    method + " " + target + " HTTP/1.1\r\nHost: " + address + "\r\nConnection: close\r\n");
+            headers.forEach((name, value) ->
+                    head.append(name).append(": ").append(value).append("\r\n"));
+            boolean hasLength = headers.keySet().stream()
+                    .map(name -> name.toLowerCase(Locale.ROOT))
                     .anyMatch(name -> name.equals("content-length") || name.equals("transfer-encoding"));
             boolean needsLength = !hasLength && (body.length > 0 || method.equals("PUT") || method.equals("POST"));
             if (needsLength) head.append("Content-Length: ").append(body.length).append("\r\n");
@@ -69,7 +72,8 @@ public final class RawHttpClient {
             String length = headers.getOrDefault("content-length", "");
             if (length.isEmpty()) return in.readAllBytes();
             byte[] body = in.readNBytes(Integer.parseInt(length));
-            if (body.length < Integer.parseInt(length)) throw new EOFException("truncated body: got " + body.length + " of " + length + " bytes");
+            if (body.length < Integer.parseInt(length))
+                throw new EOFException("truncated body: got " + body.length + " of " + length + " bytes");
             return body;
         }
         ByteArrayOutputStream body = new ByteArrayOutputStream();

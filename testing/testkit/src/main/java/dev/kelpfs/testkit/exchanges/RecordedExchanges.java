@@ -62,7 +62,8 @@ public final class RecordedExchanges implements AutoCloseable {
         List<DynamicTest> tests = new ArrayList<>();
         for (String file : files) {
             for (JsonObject recorded : cases(file)) {
-                Future<?> played = skipped.containsKey(title(file, recorded)) ? null : threads.submit(() -> play(recorded));
+                Future<?> played =
+                        skipped.containsKey(title(file, recorded)) ? null : threads.submit(() -> play(recorded));
                 tests.add(test(file, recorded, () -> await(requireNonNull(played))));
             }
         }
@@ -107,9 +108,12 @@ public final class RecordedExchanges implements AutoCloseable {
     private static List<JsonObject> cases(String file) throws IOException {
         try (InputStream in = RecordedExchanges.class.getResourceAsStream("/exchanges/" + file + ".json")) {
             if (in == null) throw new IOException("resource /exchanges/" + file + ".json not found");
-            Iterable<JsonElement> cases = JsonParser.parseString(new String(in.readAllBytes(), UTF_8)).getAsJsonObject()
+            Iterable<JsonElement> cases = JsonParser.parseString(new String(in.readAllBytes(), UTF_8))
+                    .getAsJsonObject()
                     .getAsJsonArray("cases");
-            return StreamSupport.stream(cases.spliterator(), false).map(JsonElement::getAsJsonObject).toList();
+            return StreamSupport.stream(cases.spliterator(), false)
+                    .map(JsonElement::getAsJsonObject)
+                    .toList();
         }
     }
 

@@ -39,6 +39,7 @@ public final class TransitServer implements AutoCloseable {
     private final HttpServer server;
     /** Versions of each key, oldest first. */
     private final Map<String, List<byte[]>> keys = new ConcurrentHashMap<>();
+
     private final Set<String> tokens = ConcurrentHashMap.newKeySet();
     private final List<String> dataKeys = new CopyOnWriteArrayList<>();
     private final AtomicInteger calls = new AtomicInteger();
@@ -72,11 +73,19 @@ public final class TransitServer implements AutoCloseable {
     /** Returns the {@code security.toml} settings for this server, as environment variables. */
     public Map<String, String> settings() {
         return Map.of(
-                "WEED_KMS_DEFAULT_PROVIDER", "bao", "WEED_KMS_PROVIDERS_BAO_TYPE", "openbao",
-                "WEED_KMS_PROVIDERS_BAO_ADDRESS", "http://127.0.0.1:" + server.getAddress().getPort(),
-                "WEED_KMS_PROVIDERS_BAO_ROLE_ID", "kelp", "WEED_KMS_PROVIDERS_BAO_SECRET_ID", "open sesame",
+                "WEED_KMS_DEFAULT_PROVIDER",
+                "bao",
+                "WEED_KMS_PROVIDERS_BAO_TYPE",
+                "openbao",
+                "WEED_KMS_PROVIDERS_BAO_ADDRESS",
+                "http://127.0.0.1:" + server.getAddress().getPort(),
+                "WEED_KMS_PROVIDERS_BAO_ROLE_ID",
+                "kelp",
+                "WEED_KMS_PROVIDERS_BAO_SECRET_ID",
+                "open sesame",
                 // Use a long timeout, so that tests do not fail on a busy machine.
-                "WEED_KMS_PROVIDERS_BAO_REQUEST_TIMEOUT", "60");
+                "WEED_KMS_PROVIDERS_BAO_REQUEST_TIMEOUT",
+                "60");
     }
 
     /** Adds a version to a key, creating the key if necessary. */
@@ -135,7 +144,10 @@ public final class TransitServer implements AutoCloseable {
         }
         byte[] all = Base64.getDecoder().decode(parts[2]);
         try {
-            return cipher(Cipher.DECRYPT_MODE, requireNonNull(keys.get(name)).get(version - 1), Arrays.copyOf(all, NONCE_BYTES))
+            return cipher(
+                            Cipher.DECRYPT_MODE,
+                            requireNonNull(keys.get(name)).get(version - 1),
+                            Arrays.copyOf(all, NONCE_BYTES))
                     .doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES);
         } catch (GeneralSecurityException changed) {
             throw new ErrorResponse(400, "cipher: message authentication failed");
@@ -153,8 +165,11 @@ public final class TransitServer implements AutoCloseable {
         JsonObject reply = new JsonObject();
         try {
             String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-            JsonObject request = body.isEmpty() ? new JsonObject() : JsonParser.parseString(body).getAsJsonObject();
-            String token = Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Vault-Token")).orElse("");
+            JsonObject request = body.isEmpty()
+                    ? new JsonObject()
+                    : JsonParser.parseString(body).getAsJsonObject();
+            String token = Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Vault-Token"))
+                    .orElse("");
             reply(exchange.getRequestURI().getPath().substring("/v1/".length()), token, request, reply);
         } catch (ErrorResponse error) {
             status = error.status;
@@ -170,10 +185,13 @@ public final class TransitServer implements AutoCloseable {
         exchange.close();
     }
 
-    private void reply(String path, String token, JsonObject request, JsonObject reply) throws ErrorResponse, GeneralSecurityException {
-        if (sealedCalls.getAndUpdate(left -> Math.max(0, left - 1)) > 0) throw new ErrorResponse(503, "Vault is sealed");
+    private void reply(String path, String token, JsonObject request, JsonObject reply)
+            throws ErrorResponse, GeneralSecurityException {
+        if (sealedCalls.getAndUpdate(left -> Math.max(0, left - 1)) > 0)
+            throw new ErrorResponse(503, "Vault is sealed");
         if (path.equals("auth/approle/login")) {
-            if (!text(request, "role_id").equals("kelp") || !text(request, "secret_id").equals("open sesame")) {
+            if (!text(request, "role_id").equals("kelp")
+                    || !text(request, "secret_id").equals("open sesame")) {
                 throw new ErrorResponse(400, "invalid role or secret ID");
             }
             byte[] fresh = new byte[8];
@@ -200,9 +218,11 @@ public final class TransitServer implements AutoCloseable {
                 data.addProperty("plaintext", Base64.getEncoder().encodeToString(key));
                 data.addProperty("ciphertext", encrypt(name, key));
             }
-            case "transit/decrypt/" -> data.addProperty(
-                    "plaintext", Base64.getEncoder().encodeToString(decrypt(name, text(request, "ciphertext"))));
-            case "transit/rewrap/" -> data.addProperty("ciphertext", encrypt(name, decrypt(name, text(request, "ciphertext"))));
+            case "transit/decrypt/" ->
+                data.addProperty(
+                        "plaintext", Base64.getEncoder().encodeToString(decrypt(name, text(request, "ciphertext"))));
+            case "transit/rewrap/" ->
+                data.addProperty("ciphertext", encrypt(name, decrypt(name, text(request, "ciphertext"))));
             default -> throw new ErrorResponse(404, "no handler for route");
         }
         reply.add("data", data);

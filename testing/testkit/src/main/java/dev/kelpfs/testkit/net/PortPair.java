@@ -42,7 +42,8 @@ public final class PortPair implements AutoCloseable {
             Optional<PortPair> pair = tryReserve(locks, FIRST + random.nextInt(LAST - FIRST + 1));
             if (pair.isPresent()) return pair.get();
         }
-        throw new IllegalStateException("no free port pair in " + FIRST + "-" + LAST + " after " + MAX_ATTEMPTS + " attempts; is " + locks + " writable by this user?");
+        throw new IllegalStateException("no free port pair in " + FIRST + "-" + LAST + " after " + MAX_ATTEMPTS
+                + " attempts; is " + locks + " writable by this user?");
     }
 
     static Optional<PortPair> tryReserve(Path locks, int http) {

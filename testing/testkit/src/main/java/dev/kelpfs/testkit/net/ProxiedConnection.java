@@ -16,7 +16,8 @@ final class ProxiedConnection {
     private final Consumer<ProxiedConnection> onClosed;
     private final AtomicInteger openDirections = new AtomicInteger(2);
 
-    ProxiedConnection(Socket sender, Socket receiver, Gate toReceiver, Gate toSender, Consumer<ProxiedConnection> onClosed) {
+    ProxiedConnection(
+            Socket sender, Socket receiver, Gate toReceiver, Gate toSender, Consumer<ProxiedConnection> onClosed) {
         this.sender = sender;
         this.receiver = receiver;
         this.toReceiver = toReceiver;

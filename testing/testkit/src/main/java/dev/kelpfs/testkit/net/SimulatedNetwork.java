@@ -35,6 +35,7 @@ public final class SimulatedNetwork implements AutoCloseable {
     /** Ports of the machines that have joined. */
     @GuardedBy("this")
     private final Map<Integer, List<Integer>> joined = new HashMap<>();
+
     @GuardedBy("this")
     private final List<Link> links = new ArrayList<>();
 
@@ -53,7 +54,8 @@ public final class SimulatedNetwork implements AutoCloseable {
      */
     public SimulatedNetwork(Path directory, int machines) {
         if (machines < 1 || machines > MAX_MACHINES) {
-            throw new IllegalArgumentException("machine count must be between 1 and " + MAX_MACHINES + ", got " + machines);
+            throw new IllegalArgumentException(
+                    "machine count must be between 1 and " + MAX_MACHINES + ", got " + machines);
         }
         this.directory = directory;
         this.machines = machines;
@@ -85,7 +87,9 @@ public final class SimulatedNetwork implements AutoCloseable {
      */
     public static String reach(String hostAndRest) {
         Matcher name = NAME.matcher(hostAndRest);
-        return name.find() ? address(Integer.parseInt(name.group(1))) + hostAndRest.substring(name.end() - 1) : hostAndRest;
+        return name.find()
+                ? address(Integer.parseInt(name.group(1))) + hostAndRest.substring(name.end() - 1)
+                : hostAndRest;
     }
 
     /**
@@ -94,7 +98,8 @@ public final class SimulatedNetwork implements AutoCloseable {
      * @param ports the ports on which it listens or will listen
      */
     public synchronized void join(int machine, List<Integer> ports) throws IOException {
-        if (machine < 1 || machine > machines) throw new IllegalArgumentException("machine must be between 1 and " + machines);
+        if (machine < 1 || machine > machines)
+            throw new IllegalArgumentException("machine must be between 1 and " + machines);
         if (joined.containsKey(machine)) throw new IllegalArgumentException(name(machine) + " has already joined");
         Files.writeString(hostsFile(name(machine)), hosts(machine));
         for (Map.Entry<Integer, List<Integer>> other : joined.entrySet()) {
@@ -157,8 +162,14 @@ public final class SimulatedNetwork implements AutoCloseable {
     }
 
     private static Link link(int sender, int receiver, int port) throws IOException {
-        return new Link(sender, receiver, TcpProxy.start(name(sender), name(receiver),
-                new InetSocketAddress(seenBy(sender, receiver), port), new InetSocketAddress(address(receiver), port)));
+        return new Link(
+                sender,
+                receiver,
+                TcpProxy.start(
+                        name(sender),
+                        name(receiver),
+                        new InetSocketAddress(seenBy(sender, receiver), port),
+                        new InetSocketAddress(address(receiver), port)));
     }
 
     private Path hostsFile(String of) {

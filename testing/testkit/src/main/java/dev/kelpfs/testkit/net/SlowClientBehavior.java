@@ -25,9 +25,12 @@ public enum SlowClientBehavior {
             case HEADS -> _ -> opening("GET /" + stored + " HTTP/1.1\r\nHost: x\r\nX-Long: ", 0);
             case SMALL_UPLOADS -> i -> opening(put(free + "_" + i, 70_000), 60_000);
             case LARGE_UPLOADS -> i -> opening(put(free + "_" + i, 1_000_000), 900_000);
-            case FORMS -> i -> opening("POST /" + free + "_" + i + " HTTP/1.1\r\nHost: x\r\n"
-                    + "Content-Type: multipart/form-data; boundary=b\r\nTransfer-Encoding: chunked\r\n\r\n10000000\r\n"
-                    + "--b\r\nContent-Disposition: form-data; name=f; filename=f\r\n\r\n", 300_000);
+            case FORMS ->
+                i -> opening(
+                        "POST /" + free + "_" + i + " HTTP/1.1\r\nHost: x\r\n"
+                                + "Content-Type: multipart/form-data; boundary=b\r\nTransfer-Encoding: chunked\r\n\r\n10000000\r\n"
+                                + "--b\r\nContent-Disposition: form-data; name=f; filename=f\r\n\r\n",
+                        300_000);
             case DOWNLOADS -> _ -> opening("GET /" + stored + " HTTP/1.1\r\nHost: x\r\n\r\n", 0);
             case LARGE_DOWNLOADS -> _ -> opening("GET /" + large + " HTTP/1.1\r\nHost: x\r\n\r\n", 0);
             case PACKED_DOWNLOADS -> _ -> opening("GET /" + compressed + " HTTP/1.1\r\nHost: x\r\n\r\n", 0);

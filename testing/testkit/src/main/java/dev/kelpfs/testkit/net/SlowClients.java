@@ -63,7 +63,8 @@ public final class SlowClients implements AutoCloseable {
     private final AtomicInteger ended = new AtomicInteger();
     private final AtomicLong sentBytes = new AtomicLong();
     private final byte drip;
-    private final Thread thread = Thread.ofPlatform().name("slow-clients").daemon().unstarted(this::run);
+    private final Thread thread =
+            Thread.ofPlatform().name("slow-clients").daemon().unstarted(this::run);
 
     private SlowClients(Selector selector, byte drip) {
         this.selector = selector;
@@ -76,7 +77,8 @@ public final class SlowClients implements AutoCloseable {
      * @param opening supplies each client's initial data
      * @param drip the byte that each client then sends every second; 0 for none
      */
-    public static SlowClients open(InetSocketAddress server, int count, IntFunction<Opening> opening, char drip) throws IOException {
+    public static SlowClients open(InetSocketAddress server, int count, IntFunction<Opening> opening, char drip)
+            throws IOException {
         SlowClients clients = new SlowClients(Selector.open(), (byte) drip);
         try {
             for (int i = 0; i < count; i++) {

@@ -172,7 +172,8 @@ public final class TcpProxy implements AutoCloseable {
                 permits.release();
                 return;
             }
-            ProxiedConnection connection = new ProxiedConnection(fromSender, toTarget, toReceiver, toSender, this::connectionEnded);
+            ProxiedConnection connection =
+                    new ProxiedConnection(fromSender, toTarget, toReceiver, toSender, this::connectionEnded);
             connections.add(connection);
             connection.run(toString());
             // The connection was accepted before a cut() and added after it, so cut() missed it.

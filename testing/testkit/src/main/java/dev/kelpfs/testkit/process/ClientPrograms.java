@@ -40,7 +40,8 @@ public record ClientPrograms(TestDirectory work, Map<String, String> environment
         requireInstalled(command[0]);
         List<String> limited = new ArrayList<>(List.of("timeout", LIMIT_SECONDS));
         limited.addAll(List.of(command));
-        ProcessBuilder builder = new ProcessBuilder(limited).directory(work.path().toFile()).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(limited).directory(work.path().toFile()).redirectErrorStream(true);
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();
@@ -51,7 +52,8 @@ public record ClientPrograms(TestDirectory work, Map<String, String> environment
 
     public static void requireInstalled(String program) {
         boolean isInstalled = program.startsWith("/")
-                || Stream.of(System.getenv("PATH").split(":")).anyMatch(part -> Files.isExecutable(Path.of(part, program)));
+                || Stream.of(System.getenv("PATH").split(":"))
+                        .anyMatch(part -> Files.isExecutable(Path.of(part, program)));
         assumeTrue(isInstalled, program + " is not installed");
     }
 

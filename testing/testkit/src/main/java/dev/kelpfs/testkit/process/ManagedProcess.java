@@ -20,7 +20,8 @@ public final class ManagedProcess implements AutoCloseable {
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
     static {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> RUNNING.forEach(ManagedProcess::killTree), "kill-tests-processes"));
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> RUNNING.forEach(ManagedProcess::killTree), "kill-tests-processes"));
     }
 
     private final ProcessPlan plan;
@@ -48,7 +49,8 @@ public final class ManagedProcess implements AutoCloseable {
             process.onExit().thenAccept(RUNNING::remove);
             return new ManagedProcess(plan, process, log);
         } catch (IOException failed) {
-            throw new UncheckedIOException("failed to start " + plan.name() + " with command " + plan.command(), failed);
+            throw new UncheckedIOException(
+                    "failed to start " + plan.name() + " with command " + plan.command(), failed);
         }
     }
 
@@ -132,12 +134,14 @@ public final class ManagedProcess implements AutoCloseable {
      * @return the matching line
      */
     public String awaitLine(Pattern pattern, Duration timeout) throws InterruptedException {
-        awaitUntil("the log contains " + pattern, timeout, () -> log.find(pattern).isPresent());
+        awaitUntil(
+                "the log contains " + pattern, timeout, () -> log.find(pattern).isPresent());
         return log.find(pattern).orElseThrow();
     }
 
     /** Waits for a condition. Fails immediately, with the tail of the log, if the process exits first. */
-    public void awaitUntil(String description, Duration timeout, Callable<Boolean> condition) throws InterruptedException {
+    public void awaitUntil(String description, Duration timeout, Callable<Boolean> condition)
+            throws InterruptedException {
         boolean[] held = new boolean[1];
         try {
             Await.until(description, timeout, () -> {

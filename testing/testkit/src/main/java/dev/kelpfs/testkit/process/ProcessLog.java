@@ -44,8 +44,10 @@ public final class ProcessLog {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             channel.position(startOffset);
             // The process may have written only part of a multi-byte character.
-            CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPLACE).onUnmappableCharacter(CodingErrorAction.REPLACE);
+            CharsetDecoder decoder = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .onMalformedInput(CodingErrorAction.REPLACE)
+                    .onUnmappableCharacter(CodingErrorAction.REPLACE);
             BufferedReader lines = new BufferedReader(Channels.newReader(channel, decoder, -1));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (pattern.matcher(line).find()) return Optional.of(line);

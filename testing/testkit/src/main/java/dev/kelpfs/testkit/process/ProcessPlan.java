@@ -16,7 +16,8 @@ import java.util.Map;
  * @param directory the working directory
  * @param log file that receives standard output and standard error; opened for append, so it survives restarts
  */
-public record ProcessPlan(String name, List<String> command, Map<String, String> environment, Path directory, Path log) {
+public record ProcessPlan(
+        String name, List<String> command, Map<String, String> environment, Path directory, Path log) {
     public ProcessPlan {
         if (command.isEmpty()) throw new IllegalArgumentException(name + " has an empty command");
         command = List.copyOf(command);

@@ -32,7 +32,8 @@ public record ProcessStatus(long residentBytes, long peakResidentBytes, Duration
             if (line.startsWith("VmRSS:")) resident = kibibytes(line) * 1024;
             if (line.startsWith("VmHWM:")) peak = kibibytes(line) * 1024;
         }
-        if (resident < 0 || peak < 0) throw new IOException("process " + pid + " has exited: no memory statistics in " + directory);
+        if (resident < 0 || peak < 0)
+            throw new IOException("process " + pid + " has exited: no memory statistics in " + directory);
         String stat = Files.readString(directory.resolve("stat"));
         // The parenthesized process name may contain spaces, so count fields from its end.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");

@@ -7,12 +7,19 @@ import java.lang.invoke.MethodHandle;
 
 /** Linux signals and their numbers. */
 public enum Signal {
-    HUP(1), INT(2), QUIT(3), KILL(9), TERM(15), CONT(18), STOP(19);
+    HUP(1),
+    INT(2),
+    QUIT(3),
+    KILL(9),
+    TERM(15),
+    CONT(18),
+    STOP(19);
 
     @SuppressWarnings("restricted") // kill(2) takes two integers and accesses no memory
-    private static final MethodHandle KILL_CALL = Linker.nativeLinker().downcallHandle(
-            Linker.nativeLinker().defaultLookup().findOrThrow("kill"),
-            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+    private static final MethodHandle KILL_CALL = Linker.nativeLinker()
+            .downcallHandle(
+                    Linker.nativeLinker().defaultLookup().findOrThrow("kill"),
+                    FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
 
     private final int number;
 
@@ -32,6 +39,8 @@ public enum Signal {
         } catch (Throwable unexpected) {
             throw new IllegalStateException("failed to invoke kill(2)", unexpected);
         }
-        if (result != 0) throw new IllegalStateException("failed to send SIG" + this + " to process " + pid + ": no such process, or permission denied");
+        if (result != 0)
+            throw new IllegalStateException(
+                    "failed to send SIG" + this + " to process " + pid + ": no such process, or permission denied");
     }
 }

@@ -23,7 +23,8 @@ import javax.security.auth.x500.X500Principal;
  * They are valid from 2020 to 2049 for {@code localhost} and the loopback addresses.
  */
 public final class TestAuthority {
-    private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.objectId(0x2a, 0x86, 0x48, 0xce, 0x3d, 0x04, 0x03, 0x02));
+    private static final byte[] ECDSA_WITH_SHA256 =
+            Der.sequence(Der.objectId(0x2a, 0x86, 0x48, 0xce, 0x3d, 0x04, 0x03, 0x02));
     private static final byte[] TRUE = Der.element(0x01, new byte[] {(byte) 0xff});
     private static final byte[] BASIC_CONSTRAINTS = Der.objectId(0x55, 0x1d, 0x13);
     private static final byte[] ALTERNATIVE_NAMES = Der.objectId(0x55, 0x1d, 0x11);
@@ -53,7 +54,8 @@ public final class TestAuthority {
     private TestAuthority(String commonName, KeyPair pair) {
         this.name = new X500Principal("CN=" + commonName);
         this.pair = pair;
-        this.certificate = sign(name, pair.getPublic(), Der.sequence(BASIC_CONSTRAINTS, TRUE, Der.octets(Der.sequence(TRUE))));
+        this.certificate =
+                sign(name, pair.getPublic(), Der.sequence(BASIC_CONSTRAINTS, TRUE, Der.octets(Der.sequence(TRUE))));
     }
 
     /** Creates an authority with a P-256 key. */
@@ -83,14 +85,17 @@ public final class TestAuthority {
             throw new IllegalStateException("literal addresses require no lookup", impossible);
         }
         String issued = sign(
-                new X500Principal("CN=" + commonName), keys.getPublic(), Der.sequence(ALTERNATIVE_NAMES, Der.octets(names)));
+                new X500Principal("CN=" + commonName),
+                keys.getPublic(),
+                Der.sequence(ALTERNATIVE_NAMES, Der.octets(names)));
         return new Issued(issued, pem("PRIVATE KEY", keys.getPrivate().getEncoded()), keys);
     }
 
     /** Encodes bytes as PEM with this label. */
     public static String pem(String label, byte[] content) {
-        return "-----BEGIN " + label + "-----\n" + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content)
-                + "\n-----END " + label + "-----\n";
+        return "-----BEGIN " + label + "-----\n"
+                + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content) + "\n-----END " + label
+                + "-----\n";
     }
 
     /** Generates a key pair with the given algorithm and size, such as RSA and 2048. */
@@ -117,7 +122,8 @@ public final class TestAuthority {
     private String sign(X500Principal subject, PublicKey key, byte[] extension) {
         List<byte[]> fields = new ArrayList<>();
         fields.add(Der.element(VERSION, Der.element(0x02, new byte[] {2})));
-        fields.add(Der.element(0x02, BigInteger.valueOf(serials.incrementAndGet()).toByteArray()));
+        fields.add(
+                Der.element(0x02, BigInteger.valueOf(serials.incrementAndGet()).toByteArray()));
         fields.add(ECDSA_WITH_SHA256);
         fields.add(name.getEncoded());
         fields.add(Der.sequence(Der.time("200101000000Z"), Der.time("491231235959Z")));

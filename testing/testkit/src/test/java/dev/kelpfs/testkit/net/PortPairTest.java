@@ -27,7 +27,8 @@ class PortPairTest {
                 assertThat(pair.grpc() - pair.http()).isEqualTo(10_000);
             }
             for (PortPair pair : pairs) {
-                try (ServerSocket http = new ServerSocket(pair.http()); ServerSocket grpc = new ServerSocket(pair.grpc())) {
+                try (ServerSocket http = new ServerSocket(pair.http());
+                        ServerSocket grpc = new ServerSocket(pair.grpc())) {
                     assertThat(http.isBound() && grpc.isBound()).isTrue();
                 }
             }
@@ -38,7 +39,8 @@ class PortPairTest {
 
     @Test
     void skipsPortInUseOnAnyLoopbackAddress() throws Exception {
-        try (TestDirectory locks = TestDirectory.create("ports"); PortPair pair = PortPair.reserve()) {
+        try (TestDirectory locks = TestDirectory.create("ports");
+                PortPair pair = PortPair.reserve()) {
             for (int port : List.of(pair.http(), pair.grpc())) {
                 try (ServerSocket taken = new ServerSocket()) {
                     taken.bind(new InetSocketAddress(InetAddress.getByName("127.0.2.1"), port));
@@ -46,7 +48,9 @@ class PortPairTest {
                 }
             }
             try (PortPair now = PortPair.tryReserve(locks.path(), pair.http()).orElseThrow()) {
-                assertThat(PortPair.tryReserve(locks.path(), pair.http())).as("locked by %s", now).isEmpty();
+                assertThat(PortPair.tryReserve(locks.path(), pair.http()))
+                        .as("locked by %s", now)
+                        .isEmpty();
             }
             PortPair.tryReserve(locks.path(), pair.http()).orElseThrow().close();
         }

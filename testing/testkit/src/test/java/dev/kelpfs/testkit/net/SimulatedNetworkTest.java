@@ -57,9 +57,10 @@ class SimulatedNetworkTest {
 
     @Test
     void eachMachineHasItsOwnHostsFile() throws IOException {
-        assertThat(Files.readAllLines(directory.resolve("hosts-m2"))).containsExactly(
-                "127.0.0.1 localhost", "127.1.2.1 m1", "127.0.2.2 m2", "127.1.2.3 m3");
-        assertThat(Files.readAllLines(directory.resolve("hosts-outside"))).contains("127.0.2.1 m1", "127.0.2.2 m2", "127.0.2.3 m3");
+        assertThat(Files.readAllLines(directory.resolve("hosts-m2")))
+                .containsExactly("127.0.0.1 localhost", "127.1.2.1 m1", "127.0.2.2 m2", "127.1.2.3 m3");
+        assertThat(Files.readAllLines(directory.resolve("hosts-outside")))
+                .contains("127.0.2.1 m1", "127.0.2.2 m2", "127.0.2.3 m3");
         assertThat(network.javaOption(2)).isEqualTo("-Djdk.net.hosts.file=" + directory.resolve("hosts-m2"));
         assertThat(SimulatedNetwork.reach("m2:8080/3,01")).isEqualTo("127.0.2.2:8080/3,01");
         assertThat(SimulatedNetwork.reach("localhost:8080/m2:1")).isEqualTo("localhost:8080/m2:1");

@@ -25,6 +25,7 @@ class TcpProxyTest {
 
     /** Reserved for this test so that no other process can bind the port while the proxy refuses connections. */
     private PortPair port;
+
     private ServerSocket echo;
     private TcpProxy proxy;
 
@@ -50,11 +51,13 @@ class TcpProxyTest {
         try (Socket socket = connect()) {
             send(socket, "hello");
             socket.shutdownOutput();
-            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("hello");
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .isEqualTo("hello");
         }
         Await.until("the connection is released", TIMEOUT, () -> proxy.openConnections() == 0);
         assertThat(proxy.acceptedConnections()).isEqualTo(1);
-        assertThat(proxy).hasToString("proxy client -> echo (" + proxy.address() + " -> " + echo.getLocalSocketAddress() + ")");
+        assertThat(proxy)
+                .hasToString("proxy client -> echo (" + proxy.address() + " -> " + echo.getLocalSocketAddress() + ")");
     }
 
     @Test
@@ -107,8 +110,9 @@ class TcpProxyTest {
         echo.close();
         try (Socket socket = connect()) {
             assertThatThrownBy(() -> {
-                if (socket.getInputStream().read() < 0) throw new SocketException("closed");
-            }).isInstanceOf(SocketException.class);
+                        if (socket.getInputStream().read() < 0) throw new SocketException("closed");
+                    })
+                    .isInstanceOf(SocketException.class);
         }
     }
 
@@ -146,7 +150,8 @@ class TcpProxyTest {
     private static void assertReceives(Socket socket, String text) throws IOException {
         InputStream in = socket.getInputStream();
         byte[] expected = text.getBytes(StandardCharsets.UTF_8);
-        assertThat(new String(in.readNBytes(expected.length), StandardCharsets.UTF_8)).isEqualTo(text);
+        assertThat(new String(in.readNBytes(expected.length), StandardCharsets.UTF_8))
+                .isEqualTo(text);
     }
 
     /**

@@ -82,7 +82,10 @@ class ManagedProcessIT {
     @Test
     void reportsMemoryAndCpuTime(TestDirectory directory) throws Exception {
         try (ManagedProcess process = ManagedProcess.start(shell(directory, "while :; do :; done"))) {
-            Await.until("it has used CPU time", TIMEOUT, () -> process.status().cpuTime().toMillis() >= 50);
+            Await.until(
+                    "it has used CPU time",
+                    TIMEOUT,
+                    () -> process.status().cpuTime().toMillis() >= 50);
             ProcessStatus status = process.status();
             assertThat(status.residentBytes()).isBetween(100L * 1024, 1L << 30);
             assertThat(status.peakResidentBytes()).isGreaterThanOrEqualTo(status.residentBytes());
@@ -91,7 +94,8 @@ class ManagedProcessIT {
 
     @Test
     void closeKillsChildProcesses(TestDirectory directory) throws Exception {
-        ManagedProcess process = ManagedProcess.start(shell(directory, "sleep 1000 & echo $! > child; echo ready; wait"));
+        ManagedProcess process =
+                ManagedProcess.start(shell(directory, "sleep 1000 & echo $! > child; echo ready; wait"));
         process.awaitLine(READY, TIMEOUT);
         long child = Long.parseLong(Files.readString(directory.resolve("child")).trim());
         assertThat(ProcessHandle.of(child)).isPresent();

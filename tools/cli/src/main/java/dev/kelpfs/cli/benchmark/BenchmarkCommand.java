@@ -5,9 +5,9 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.version.VersionCommand;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
@@ -28,7 +28,10 @@ public final class BenchmarkCommand implements Command {
             Flag.integer("c", 16, "number of parallel workers"),
             Flag.integer("n", 1024 * 1024, "total number of files to write, and to read"),
             Flag.integer("size", 1024, "file size in bytes; up to 63 random bytes are added"),
-            Flag.text("list", "", "file that lists the written ids; defaults to benchmark_list.txt in the temporary directory"),
+            Flag.text(
+                    "list",
+                    "",
+                    "file that lists the written ids; defaults to benchmark_list.txt in the temporary directory"),
             Flag.integer("deletePercent", 0, "percentage of files to delete one second after upload"),
             Flag.toggle("readOnly", false, "only read the files in -list"),
             Flag.toggle("writeOnly", false, "only write files"),
@@ -82,7 +85,8 @@ public final class BenchmarkCommand implements Command {
         List<PhaseReport> reports = new ArrayList<>();
         boolean withoutList = invocation.flags().isOn("readOnly") && !Files.exists(BenchmarkPlan.list(invocation));
         if (withoutList && !invocation.flags().isOn("writeOnly")) {
-            throw new StartException("id list " + BenchmarkPlan.list(invocation) + " does not exist; write files first by omitting -readOnly, or pass the -list of an earlier run");
+            throw new StartException("id list " + BenchmarkPlan.list(invocation)
+                    + " does not exist; write files first by omitting -readOnly, or pass the -list of an earlier run");
         }
         return tool.run(() -> {
             BenchmarkPlan plan = BenchmarkPlan.of(invocation);
@@ -100,10 +104,15 @@ public final class BenchmarkCommand implements Command {
             Invocation invocation, ToolRun tool, BenchmarkPlan plan, OutputFormat form, List<PhaseReport> reports)
             throws IOException, InvalidArgumentsException {
         if (form == OutputFormat.TEXT) {
-            invocation.context().out().println(
-                    "This is Kelp, " + VersionCommand.line(System.getProperty("os.name"), System.getProperty("os.arch")));
+            invocation
+                    .context()
+                    .out()
+                    .println("This is Kelp, "
+                            + VersionCommand.line(System.getProperty("os.name"), System.getProperty("os.arch")));
         }
-        ClientOptions options = ClusterFlags.options(invocation, tool, invocation.flags().text("master")).withChunksOf(0);
+        ClientOptions options = ClusterFlags.options(
+                        invocation, tool, invocation.flags().text("master"))
+                .withChunksOf(0);
         try (KelpClient kelp = KelpClient.connect(options)) {
             // Wait until a master responds.
             kelp.settings();

@@ -17,18 +17,25 @@ final class Latencies {
 
     @GuardedBy("this")
     private final long[] buckets = new long[BUCKETS];
+
     @GuardedBy("this")
     private long[] overflow = new long[16];
+
     @GuardedBy("this")
     private int overflowCount;
+
     @GuardedBy("this")
     private long count;
+
     @GuardedBy("this")
     private long sum;
+
     @GuardedBy("this")
     private double sumOfSquares;
+
     @GuardedBy("this")
     private long min = Long.MAX_VALUE;
+
     @GuardedBy("this")
     private long max;
 
@@ -54,8 +61,12 @@ final class Latencies {
         if (count == 0) return new Summary(0, 0, 0, 0, Map.of());
         double average = (double) sum / count;
         double variance = Math.max(0, sumOfSquares / count - average * average);
-        return new Summary(min / BUCKETS_PER_MILLI, average / BUCKETS_PER_MILLI, max / BUCKETS_PER_MILLI,
-                Math.sqrt(variance) / BUCKETS_PER_MILLI, percentiles());
+        return new Summary(
+                min / BUCKETS_PER_MILLI,
+                average / BUCKETS_PER_MILLI,
+                max / BUCKETS_PER_MILLI,
+                Math.sqrt(variance) / BUCKETS_PER_MILLI,
+                percentiles());
     }
 
     @GuardedBy("this")

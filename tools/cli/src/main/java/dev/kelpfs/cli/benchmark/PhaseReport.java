@@ -11,7 +11,13 @@ import java.util.Map;
  * @param title {@code Writing Benchmark} or {@code Randomly Reading Benchmark}
  */
 record PhaseReport(
-        String title, int concurrency, double seconds, long completed, long failed, long bytes, Latencies.Summary latencies) {
+        String title,
+        int concurrency,
+        double seconds,
+        long completed,
+        long failed,
+        long bytes,
+        Latencies.Summary latencies) {
     private static final double KIB = 1024;
 
     /** Returns the report's heading. */
@@ -22,8 +28,14 @@ record PhaseReport(
     /** Returns the progress line that is printed every second. Rates cover the time since the previous line. */
     static String rateLine(long completed, long total, double perSecond, double bytesPerSecond) {
         double percent = total == 0 ? 100 : completed * 100.0 / total;
-        return String.format(Locale.ROOT, "Completed %d of %d requests, %3.1f%% %3.1f/s %3.1fMB/s",
-                completed, total, percent, perSecond, bytesPerSecond / KIB / KIB);
+        return String.format(
+                Locale.ROOT,
+                "Completed %d of %d requests, %3.1f%% %3.1f/s %3.1fMB/s",
+                completed,
+                total,
+                percent,
+                perSecond,
+                bytesPerSecond / KIB / KIB);
     }
 
     private double rate(double amount) {
@@ -42,13 +54,19 @@ record PhaseReport(
         line(text, "");
         line(text, "Connection Times (ms)");
         line(text, "              min      avg        max      std");
-        line(text, "Total:        %2.1f      %3.1f       %3.1f      %3.1f",
-                latencies.min(), latencies.average(), latencies.max(), latencies.deviation());
+        line(
+                text,
+                "Total:        %2.1f      %3.1f       %3.1f      %3.1f",
+                latencies.min(),
+                latencies.average(),
+                latencies.max(),
+                latencies.deviation());
         line(text, "");
         line(text, "Percentage of the requests served within a certain time (ms)");
         double before = -1;
         for (Map.Entry<Integer, Double> percentile : latencies.percentiles().entrySet()) {
-            if (percentile.getValue() > before) line(text, "  %3d%%    %5.1f ms", percentile.getKey(), percentile.getValue());
+            if (percentile.getValue() > before)
+                line(text, "  %3d%%    %5.1f ms", percentile.getKey(), percentile.getValue());
             before = percentile.getValue();
         }
         return text.toString();

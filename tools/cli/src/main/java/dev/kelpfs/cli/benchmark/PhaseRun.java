@@ -53,7 +53,8 @@ final class PhaseRun {
     /** Counts a failure, and prints it if it is one of the first. Thread-safe. */
     void failed(String operation, IOException reason) {
         failuresSeen.increment();
-        if (failuresSeen.sum() <= MAX_FAILURES_PRINTED) tool.printMessage(operation + " failed: " + reason.getMessage());
+        if (failuresSeen.sum() <= MAX_FAILURES_PRINTED)
+            tool.printMessage(operation + " failed: " + reason.getMessage());
     }
 
     /** Prints an id if the flags request it. Thread-safe. */
@@ -76,8 +77,14 @@ final class PhaseRun {
             await(workers, counters, progress);
         }
         Duration elapsed = context.ticker().since(startNanos);
-        PhaseReport report = new PhaseReport(title, plan.concurrency(), elapsed.toNanos() / NANOS_PER_SECOND,
-                counters.completedCount(), counters.failedCount(), counters.bytes(), counters.latencies.summary());
+        PhaseReport report = new PhaseReport(
+                title,
+                plan.concurrency(),
+                elapsed.toNanos() / NANOS_PER_SECOND,
+                counters.completedCount(),
+                counters.failedCount(),
+                counters.bytes(),
+                counters.latencies.summary());
         if (form == OutputFormat.TEXT) context.out().print(report.text());
         context.out().flush();
         return report;
@@ -89,7 +96,8 @@ final class PhaseRun {
         long lineBytes = 0;
         for (Future<?> worker : workers) {
             while (true) {
-                long left = TimeUnit.SECONDS.toNanos(1) - context.ticker().since(lineNanos).toNanos();
+                long left = TimeUnit.SECONDS.toNanos(1)
+                        - context.ticker().since(lineNanos).toNanos();
                 try {
                     worker.get(Math.max(1, left), TimeUnit.NANOSECONDS);
                     break;
@@ -97,8 +105,14 @@ final class PhaseRun {
                     double seconds = context.ticker().since(lineNanos).toNanos() / NANOS_PER_SECOND;
                     long completed = counters.completedCount();
                     long bytes = counters.bytes();
-                    report(progress, PhaseReport.rateLine(completed, counters.total(),
-                            (completed - lineCompleted) / seconds, (bytes - lineBytes) / seconds), completed);
+                    report(
+                            progress,
+                            PhaseReport.rateLine(
+                                    completed,
+                                    counters.total(),
+                                    (completed - lineCompleted) / seconds,
+                                    (bytes - lineBytes) / seconds),
+                            completed);
                     lineNanos = context.ticker().nanos();
                     lineCompleted = completed;
                     lineBytes = bytes;

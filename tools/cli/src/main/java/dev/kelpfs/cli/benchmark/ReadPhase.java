@@ -74,8 +74,8 @@ final class ReadPhase {
                 if (!text.isEmpty() && !text.startsWith("#")) ids.add(FileId.parse(text));
             }
         } catch (IllegalArgumentException notAnId) {
-            throw new IOException("id list " + plan.list() + " contains an invalid file id: " + notAnId.getMessage(),
-                    notAnId);
+            throw new IOException(
+                    "id list " + plan.list() + " contains an invalid file id: " + notAnId.getMessage(), notAnId);
         }
         return ids;
     }

@@ -25,6 +25,7 @@ final class WritePhase {
     private static final String TITLE = "Writing Benchmark";
     /** A MIME type that servers do not compress. */
     private static final String MIME = "image/bench";
+
     private static final int MAX_EXTRA_BYTES = 64;
     private static final int PERCENT = 100;
     private static final long DELETE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -95,7 +96,10 @@ final class WritePhase {
     private byte[] content(long number) {
         byte[] content = new byte[plan.fileBytes() + random.nextInt(MAX_EXTRA_BYTES)];
         System.arraycopy(filler, 0, content, 0, content.length);
-        byte[] head = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(number).array();
+        byte[] head = ByteBuffer.allocate(Long.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(number)
+                .array();
         System.arraycopy(head, 0, content, 0, Math.min(head.length, content.length));
         return content;
     }

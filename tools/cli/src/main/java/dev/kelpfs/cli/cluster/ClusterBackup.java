@@ -1,8 +1,8 @@
 package dev.kelpfs.cli.cluster;
 
 import dev.kelpfs.cli.cluster.ClusterVolumes.EcVolume;
-import dev.kelpfs.cli.cluster.SavedMetadata.Summary;
 import dev.kelpfs.cli.cluster.SavedMetadata.Revision;
+import dev.kelpfs.cli.cluster.SavedMetadata.Summary;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
@@ -42,7 +42,11 @@ final class ClusterBackup {
      * @param progress starts a progress display, given the task name and the unit being counted
      */
     ClusterBackup(
-            SavedCluster saved, FilerClient filer, ClusterVolumes servers, ShardBackup shards, Consumer<String> log,
+            SavedCluster saved,
+            FilerClient filer,
+            ClusterVolumes servers,
+            ShardBackup shards,
+            Consumer<String> log,
             BiFunction<String, String, Progress> progress) {
         this.saved = saved;
         this.filer = filer;
@@ -64,7 +68,9 @@ final class ClusterBackup {
         saved.claim(cluster);
         Summary names = saveMetadata();
         if (names.volumes().isEmpty() && saved.metadata().hasFiles()) {
-            throw new IOException("the filer has no files with data, but the existing backup does;" + " nothing was saved. If the filer lost its metadata, restore names.meta.gz with fs.meta.load" + " in weed shell. If all files were deleted on purpose, use another directory");
+            throw new IOException("the filer has no files with data, but the existing backup does;"
+                    + " nothing was saved. If the filer lost its metadata, restore names.meta.gz with fs.meta.load"
+                    + " in weed shell. If all files were deleted on purpose, use another directory");
         }
         ClusterTopology topology = servers.topology();
         Set<Long> present = new TreeSet<>(ClusterVolumes.holders(topology).keySet());
@@ -72,13 +78,15 @@ final class ClusterBackup {
         saved.begin();
         Set<Long> failed = save(present);
         if (!failed.isEmpty()) {
-            log.accept("failed to save these volumes, so the backup lacks data written to them since the last run: " + failed);
+            log.accept("failed to save these volumes, so the backup lacks data written to them since the last run: "
+                    + failed);
         }
         // A master forgets the volumes of an offline server, and knows no volumes right after it starts.
         Set<Long> unavailable = new TreeSet<>(names.volumes());
         unavailable.removeAll(present);
         if (!unavailable.isEmpty()) {
-            log.accept("these volumes are referenced by files but are not on any live server: " + unavailable + "; start the missing servers and run the backup again");
+            log.accept("these volumes are referenced by files but are not on any live server: " + unavailable
+                    + "; start the missing servers and run the backup again");
         }
         int copied = present.size() - failed.size();
         if (copied == 0 && !(failed.isEmpty() && unavailable.isEmpty())) {
@@ -101,7 +109,9 @@ final class ClusterBackup {
      * @param referenced volumes that files reference; if the cluster has lost one, the backup is the only copy left
      */
     private void deleteUnneeded(Set<Long> referenced) {
-        Set<Long> absent = saved.volumes().volumes().stream().map(copy -> copy.name().id().value()).collect(Collectors.toSet());
+        Set<Long> absent = saved.volumes().volumes().stream()
+                .map(copy -> copy.name().id().value())
+                .collect(Collectors.toSet());
         absent.removeAll(referenced);
         try {
             for (long id : servers.deleted(absent)) saved.volumes().delete(id(id));
@@ -143,10 +153,12 @@ final class ClusterBackup {
         for (ServerAddress holder : holders) {
             long[] received = new long[1];
             try {
-                copiedBytes += saved.volumes().update(id(id), holder, (bytes, _) -> {
-                    display.add(0, bytes - received[0]);
-                    received[0] = bytes;
-                }).copiedBytes();
+                copiedBytes += saved.volumes()
+                        .update(id(id), holder, (bytes, _) -> {
+                            display.add(0, bytes - received[0]);
+                            received[0] = bytes;
+                        })
+                        .copiedBytes();
                 return true;
             } catch (IOException failed) {
                 log.accept(String.valueOf(failed.getMessage()));
@@ -159,8 +171,10 @@ final class ClusterBackup {
         try {
             VolumeId id = id(number);
             VolumeName name = new VolumeName(new CollectionName(erasureCoded.collection()), id);
-            ShardBackup.Copy copy = shards.copy(name, erasureCoded.shards(), saved.volumes().encoderRun(id));
-            if (copy.plain().isPresent()) copiedBytes += saved.volumes().adopt(copy.plain().get()).copiedBytes();
+            ShardBackup.Copy copy =
+                    shards.copy(name, erasureCoded.shards(), saved.volumes().encoderRun(id));
+            if (copy.plain().isPresent())
+                copiedBytes += saved.volumes().adopt(copy.plain().get()).copiedBytes();
             saved.volumes().delete(id, copy.deletedKeys());
             return true;
         } catch (IOException failed) {
@@ -191,8 +205,11 @@ final class ClusterBackup {
             revision = saved.metadata().revise(filer, volumes);
         }
         revision.lost().forEach(path -> log.accept("data for " + path + " is missing in the cluster itself"));
-        if (!revision.newVolumes().isEmpty()) log.accept("some files were replaced faster than they could be saved; run the backup again");
-        if (!failed.isEmpty()) log.accept("failed to save these volumes, which replaced files reference: " + failed + "; run the backup again");
+        if (!revision.newVolumes().isEmpty())
+            log.accept("some files were replaced faster than they could be saved; run the backup again");
+        if (!failed.isEmpty())
+            log.accept("failed to save these volumes, which replaced files reference: " + failed
+                    + "; run the backup again");
         return revision.lost().isEmpty() && revision.newVolumes().isEmpty() && failed.isEmpty();
     }
 }

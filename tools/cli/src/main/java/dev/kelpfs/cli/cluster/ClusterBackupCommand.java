@@ -6,9 +6,9 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.FilerAccess;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.json.JsonObject;
@@ -28,7 +28,8 @@ import java.util.concurrent.Executors;
 public final class ClusterBackupCommand implements Command {
     static final Flag DIRECTORY = Flag.text("dir", "", "backup directory");
     static final Flag FILER = Flag.text("filer", "localhost:8888", "filer address");
-    private static final FlagTable FLAGS = FlagTable.of(List.of(ClusterFlags.MASTER, FILER, DIRECTORY, OutputFormat.FLAG));
+    private static final FlagTable FLAGS =
+            FlagTable.of(List.of(ClusterFlags.MASTER, FILER, DIRECTORY, OutputFormat.FLAG));
 
     @Override
     public String name() {
@@ -79,15 +80,18 @@ public final class ClusterBackupCommand implements Command {
 
     private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         OutputFormat form = OutputFormat.of(invocation);
-        ClientOptions cluster = ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
+        ClientOptions cluster =
+                ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, cluster.tls());
                 FilerClient filer = FilerAccess.connect(invocation, tool, FILER.name());
                 SavedCluster saved = SavedCluster.open(invocation.context(), directory(invocation), channels);
-                ShardBackup shards = ShardBackup.open(saved.shards(), SavedCluster.environment(invocation.context()), channels)) {
+                ShardBackup shards =
+                        ShardBackup.open(saved.shards(), SavedCluster.environment(invocation.context()), channels)) {
             ClusterVolumes servers = new ClusterVolumes(cluster.masters(), channels);
-            ClusterBackup.Report report = new ClusterBackup(saved, filer, servers, shards, tool::printMessage, invocation::progress).run();
+            ClusterBackup.Report report =
+                    new ClusterBackup(saved, filer, servers, shards, tool::printMessage, invocation::progress).run();
             invocation.context().out().println(text(form, report));
             return report.isComplete();
         }
@@ -101,9 +105,14 @@ public final class ClusterBackupCommand implements Command {
 
     private static String text(OutputFormat form, ClusterBackup.Report report) {
         return switch (form) {
-            case TEXT -> "saved " + report.names() + " entries and " + report.volumes() + " volumes, copied " + report.copiedBytes() + " bytes";
-            case JSON -> JsonObject.of(json -> json.put("names", report.names()).put("volumes", report.volumes())
-                    .put("copiedBytes", report.copiedBytes()).put("complete", report.isComplete()));
+            case TEXT ->
+                "saved " + report.names() + " entries and " + report.volumes() + " volumes, copied "
+                        + report.copiedBytes() + " bytes";
+            case JSON ->
+                JsonObject.of(json -> json.put("names", report.names())
+                        .put("volumes", report.volumes())
+                        .put("copiedBytes", report.copiedBytes())
+                        .put("complete", report.isComplete()));
         };
     }
 }

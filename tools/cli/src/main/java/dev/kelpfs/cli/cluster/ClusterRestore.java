@@ -36,6 +36,7 @@ import java.util.stream.Collectors;
 final class ClusterRestore {
     /** Directories that filers and gateways create automatically. Files in them are overwritten. */
     private static final Set<String> SYSTEM_DIRECTORIES = Set.of("/etc", "/topics", "/buckets");
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofMinutes(5);
 
@@ -48,7 +49,12 @@ final class ClusterRestore {
     private long restored;
     private long lost;
 
-    ClusterRestore(SavedCluster saved, FilerClient filer, ClusterVolumes servers, VolumeUpload upload, ProcessContext context) {
+    ClusterRestore(
+            SavedCluster saved,
+            FilerClient filer,
+            ClusterVolumes servers,
+            VolumeUpload upload,
+            ProcessContext context) {
         this.saved = saved;
         this.filer = filer;
         this.servers = servers;
@@ -67,7 +73,8 @@ final class ClusterRestore {
         ByteString backup = saved.metadata().digest();
         Optional<RestoreProgress> earlier = RestoreProgress.load(filer);
         if (earlier.isPresent() && !earlier.get().backup().equals(backup)) {
-            throw new IOException("this cluster holds a partial restore of a different backup;" + " resume that restore, or use a new cluster");
+            throw new IOException("this cluster holds a partial restore of a different backup;"
+                    + " resume that restore, or use a new cluster");
         }
         if (earlier.isEmpty()) requireEmpty(topology);
         if (saved.rollBack()) log.accept("the last cluster.backup run did not complete; restoring the previous backup");
@@ -76,7 +83,9 @@ final class ClusterRestore {
             if (!saved.hasAll(record.getEntry().getChunksList())) reportLost(record);
         });
         if (lost > 0 && !skipsLost) {
-            log.accept("the data of these " + lost + " files is missing from the backup; nothing was restored. Use -skipLost to restore the other" + " files");
+            log.accept("the data of these " + lost
+                    + " files is missing from the backup; nothing was restored. Use -skipLost to restore the other"
+                    + " files");
             return false;
         }
         if (earlier.isPresent()) log.accept("resuming a partial restore of this backup");
@@ -89,10 +98,13 @@ final class ClusterRestore {
         }
         int volumes = sendVolumes(now);
         lost = 0;
-        try (Progress progress = context.progress().start("restoring metadata", "entries", false).withTotal(entryCount, 0)) {
+        try (Progress progress =
+                context.progress().start("restoring metadata", "entries", false).withTotal(entryCount, 0)) {
             createEntries(backup, earlier, skipsLost, progress);
         }
-        context.out().println("restored " + restored + " entries and " + volumes + " volumes" + (lost > 0 ? ", skipped " + lost + " files without data" : ""));
+        context.out()
+                .println("restored " + restored + " entries and " + volumes + " volumes"
+                        + (lost > 0 ? ", skipped " + lost + " files without data" : ""));
         if (lost > 0 && !skipsLost) return false;
         saved.assign(servers.clusterId());
         RestoreProgress.clear(filer);
@@ -100,7 +112,8 @@ final class ClusterRestore {
     }
 
     /** Creates the entries that an earlier run has not already created. */
-    private void createEntries(ByteString backup, Optional<RestoreProgress> earlier, boolean skipsLost, Progress progress)
+    private void createEntries(
+            ByteString backup, Optional<RestoreProgress> earlier, boolean skipsLost, Progress progress)
             throws IOException {
         long done = earlier.map(RestoreProgress::entries).orElse(0L);
         Set<String> touched = earlier.isPresent() ? earlier.get().touched(saved.metadata(), filer) : Set.of();
@@ -134,7 +147,9 @@ final class ClusterRestore {
         // Upload the highest id first, so that volumes the master creates in the meantime cannot collide with the
         // others.
         List<VolumeFiles> volumes = saved.volumes().volumes().stream()
-                .sorted(Comparator.comparing((VolumeFiles files) -> files.name().id()).reversed()).toList();
+                .sorted(Comparator.comparing((VolumeFiles files) -> files.name().id())
+                        .reversed())
+                .toList();
         Map<Long, List<ServerAddress>> existing = ClusterVolumes.holders(topology);
         List<VolumeFiles> missing = new ArrayList<>();
         for (VolumeFiles volume : volumes) {
@@ -145,7 +160,8 @@ final class ClusterRestore {
         List<TargetDisk> places = ClusterVolumes.targetDisks(topology, missing.size());
         long bytes = 0;
         for (VolumeFiles volume : missing) bytes += upload.bytes(volume);
-        try (Progress progress = context.progress().start("uploading volumes", "volumes", false).withTotal(missing.size(), bytes)) {
+        try (Progress progress =
+                context.progress().start("uploading volumes", "volumes", false).withTotal(missing.size(), bytes)) {
             for (int i = 0; i < missing.size(); i++) {
                 send(missing.get(i), places.get(i), progress);
                 progress.add(1, 0);
@@ -176,7 +192,9 @@ final class ClusterRestore {
 
     private void requireSent(VolumeId volume, ServerAddress holder) throws IOException {
         if (saved.volumes().isOn(holder, volume)) return;
-        throw new IOException("volume " + volume + " on " + holder + " does not match the backup: the cluster was used before the restore completed;" + " restore into a new cluster");
+        throw new IOException("volume " + volume + " on " + holder
+                + " does not match the backup: the cluster was used before the restore completed;"
+                + " restore into a new cluster");
     }
 
     /**
@@ -184,14 +202,19 @@ final class ClusterRestore {
      * collide with ids in the backup.
      */
     private void requireEmpty(ClusterTopology topology) throws IOException {
-        if (topology.volumes().findAny().isPresent() || topology.ecVolumes().findAny().isPresent()) {
-            throw new IOException("the cluster already has volumes, whose ids could collide with the backup;" + " restore into a new cluster");
+        if (topology.volumes().findAny().isPresent()
+                || topology.ecVolumes().findAny().isPresent()) {
+            throw new IOException("the cluster already has volumes, whose ids could collide with the backup;"
+                    + " restore into a new cluster");
         }
         for (Entry entry : filer.list("/", "", "", 10)) {
             String path = "/" + entry.getName();
-            boolean isSystem = SYSTEM_DIRECTORIES.contains(path) && (path.equals("/etc") || filer.list(path, "", "", 2).stream()
-                    .allMatch(child -> child.getName().equals(".system")));
-            if (!isSystem) throw new IOException("the filer already has files, such as " + path + "; restore into a new cluster");
+            boolean isSystem = SYSTEM_DIRECTORIES.contains(path)
+                    && (path.equals("/etc")
+                            || filer.list(path, "", "", 2).stream()
+                                    .allMatch(child -> child.getName().equals(".system")));
+            if (!isSystem)
+                throw new IOException("the filer already has files, such as " + path + "; restore into a new cluster");
         }
     }
 
@@ -205,11 +228,14 @@ final class ClusterRestore {
      * anything else is stored.
      */
     private void awaitVolumes(List<VolumeFiles> volumes) throws IOException {
-        Set<Long> expected = volumes.stream().map(files -> Long.parseLong(files.name().id().toString())).collect(Collectors.toSet());
+        Set<Long> expected = volumes.stream()
+                .map(files -> Long.parseLong(files.name().id().toString()))
+                .collect(Collectors.toSet());
         long start = context.ticker().nanos();
         while (!ClusterVolumes.holders(servers.topology()).keySet().containsAll(expected)) {
             if (context.ticker().since(start).compareTo(REGISTRATION_TIMEOUT) > 0) {
-                throw new IOException("the master still does not know all restored volumes after " + REGISTRATION_TIMEOUT.toMinutes() + " minutes");
+                throw new IOException("the master still does not know all restored volumes after "
+                        + REGISTRATION_TIMEOUT.toMinutes() + " minutes");
             }
             try {
                 context.ticker().sleep(POLL_INTERVAL);
@@ -232,7 +258,8 @@ final class ClusterRestore {
             reportLost(record);
             return;
         }
-        CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder().setDirectory(record.getDir()).setEntry(record.getEntry());
+        CreateEntryRequest.Builder request =
+                CreateEntryRequest.newBuilder().setDirectory(record.getDir()).setEntry(record.getEntry());
         // Keep entries that an earlier run restored, including any changes made since.
         boolean keepsExisting = isResumed && !SYSTEM_DIRECTORIES.contains(path) && !path.startsWith("/etc/");
         try {

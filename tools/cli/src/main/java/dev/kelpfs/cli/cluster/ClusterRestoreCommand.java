@@ -6,8 +6,8 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
@@ -21,9 +21,10 @@ import java.util.concurrent.Executors;
 
 /** The {@code weed cluster.restore} command. */
 public final class ClusterRestoreCommand implements Command {
-    private static final Flag SKIPS_LOST = Flag.toggle("skipLost", false, "skip files whose data is missing from the backup");
-    private static final FlagTable FLAGS =
-            FlagTable.of(List.of(ClusterFlags.MASTER, ClusterBackupCommand.FILER, ClusterBackupCommand.DIRECTORY, SKIPS_LOST));
+    private static final Flag SKIPS_LOST =
+            Flag.toggle("skipLost", false, "skip files whose data is missing from the backup");
+    private static final FlagTable FLAGS = FlagTable.of(
+            List.of(ClusterFlags.MASTER, ClusterBackupCommand.FILER, ClusterBackupCommand.DIRECTORY, SKIPS_LOST));
 
     @Override
     public String name() {
@@ -70,15 +71,20 @@ public final class ClusterRestoreCommand implements Command {
     }
 
     private static boolean restore(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
-        ClientOptions cluster = ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
+        ClientOptions cluster =
+                ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, cluster.tls());
                 FilerClient filer = FilerAccess.connect(invocation, tool, ClusterBackupCommand.FILER.name());
-                SavedCluster saved = SavedCluster.open(invocation.context(), ClusterBackupCommand.directory(invocation), channels)) {
+                SavedCluster saved =
+                        SavedCluster.open(invocation.context(), ClusterBackupCommand.directory(invocation), channels)) {
             ClusterRestore restore = new ClusterRestore(
-                    saved, filer, new ClusterVolumes(cluster.masters(), channels),
-                    new VolumeUpload(invocation.context().disk().get(), channels), invocation.context());
+                    saved,
+                    filer,
+                    new ClusterVolumes(cluster.masters(), channels),
+                    new VolumeUpload(invocation.context().disk().get(), channels),
+                    invocation.context());
             return restore.run(invocation.flags().isOn(SKIPS_LOST.name()), tool::printMessage);
         }
     }

@@ -50,9 +50,11 @@ final class ClusterVolumes {
         String problem = "";
         for (ServerAddress master : masters) {
             try {
-                return ClusterTopology.of(SeaweedGrpc.newBlockingStub(channels.to(master))
-                        .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                        .volumeList(VolumeListRequest.getDefaultInstance()), VolumeFilter.OFF);
+                return ClusterTopology.of(
+                        SeaweedGrpc.newBlockingStub(channels.to(master))
+                                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                                .volumeList(VolumeListRequest.getDefaultInstance()),
+                        VolumeFilter.OFF);
             } catch (StatusRuntimeException failed) {
                 problem = notResponding(master, failed);
             }
@@ -70,8 +72,11 @@ final class ClusterVolumes {
             Context.CancellableContext call = Context.current().withCancellation();
             Context before = call.attach();
             try {
-                return MastersGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                        .watchLeader(WatchLeaderRequest.getDefaultInstance()).next().getClusterId();
+                return MastersGrpc.newBlockingStub(channels.to(master))
+                        .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        .watchLeader(WatchLeaderRequest.getDefaultInstance())
+                        .next()
+                        .getClusterId();
             } catch (StatusRuntimeException failed) {
                 if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return "";
                 problem = notResponding(master, failed);
@@ -91,15 +96,20 @@ final class ClusterVolumes {
      */
     Set<Long> deleted(Collection<Long> volumes) throws IOException {
         if (volumes.isEmpty()) return Set.of();
-        LookupVolumeRequest request =
-                LookupVolumeRequest.newBuilder().addAllVolumeOrFileIds(volumes.stream().map(String::valueOf).toList()).build();
+        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
+                .addAllVolumeOrFileIds(volumes.stream().map(String::valueOf).toList())
+                .build();
         String problem = "";
         for (ServerAddress master : masters) {
             try {
-                return SeaweedGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                        .lookupVolume(request).getVolumeIdLocationsList().stream()
+                return SeaweedGrpc.newBlockingStub(channels.to(master))
+                        .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        .lookupVolume(request)
+                        .getVolumeIdLocationsList()
+                        .stream()
                         .filter(found -> SeaweedErrors.isUnknownVolume(found.getError()))
-                        .map(found -> Long.valueOf(found.getVolumeOrFileId())).collect(Collectors.toSet());
+                        .map(found -> Long.valueOf(found.getVolumeOrFileId()))
+                        .collect(Collectors.toSet());
             } catch (StatusRuntimeException failed) {
                 problem = notResponding(master, failed);
             }
@@ -114,8 +124,11 @@ final class ClusterVolumes {
     /** Returns the servers that hold each volume, by volume id. */
     static Map<Long, List<ServerAddress>> holders(ClusterTopology topology) {
         Map<Long, List<ServerAddress>> holders = new TreeMap<>();
-        topology.nodes().forEach(node -> node.disks().forEach(disk -> disk.volumes().forEach(volume ->
-                holders.computeIfAbsent(volume.id(), id -> new ArrayList<>()).add(ServerAddress.parse(node.address())))));
+        topology.nodes()
+                .forEach(node -> node.disks()
+                        .forEach(disk -> disk.volumes()
+                                .forEach(volume -> holders.computeIfAbsent(volume.id(), id -> new ArrayList<>())
+                                        .add(ServerAddress.parse(node.address())))));
         return holders;
     }
 
@@ -125,9 +138,16 @@ final class ClusterVolumes {
     /** Returns the erasure-coded volumes by id. */
     static Map<Long, EcVolume> ecVolumes(ClusterTopology topology) {
         Map<Long, EcVolume> volumes = new TreeMap<>();
-        topology.nodes().forEach(node -> node.disks().forEach(disk -> disk.ecVolumes().forEach(row ->
-                volumes.computeIfAbsent(row.id(), id -> new EcVolume(row.collection(), new LinkedHashMap<>())).shards()
-                        .merge(ServerAddress.parse(node.address()), ShardBits.of(row.shards()), (some, more) -> some | more))));
+        topology.nodes()
+                .forEach(node -> node.disks()
+                        .forEach(disk -> disk.ecVolumes()
+                                .forEach(row -> volumes.computeIfAbsent(
+                                                row.id(), id -> new EcVolume(row.collection(), new LinkedHashMap<>()))
+                                        .shards()
+                                        .merge(
+                                                ServerAddress.parse(node.address()),
+                                                ShardBits.of(row.shards()),
+                                                (some, more) -> some | more))));
         return volumes;
     }
 
@@ -141,12 +161,19 @@ final class ClusterVolumes {
      */
     static List<TargetDisk> targetDisks(ClusterTopology topology, int volumes) throws IOException {
         record Disk(NodeView node, DiskView view, long[] free) {}
-        List<Disk> disks = topology.nodes().flatMap(node -> node.disks().stream()
-                .map(disk -> new Disk(node, disk, new long[] {disk.usage().free()}))).toList();
+        List<Disk> disks = topology.nodes()
+                .flatMap(node -> node.disks().stream()
+                        .map(disk ->
+                                new Disk(node, disk, new long[] {disk.usage().free()})))
+                .toList();
         List<TargetDisk> targetDisks = new ArrayList<>();
         while (targetDisks.size() < volumes) {
-            Disk best = disks.stream().max(Comparator.comparingLong(disk -> disk.free[0])).filter(disk -> disk.free[0] > 0)
-                    .orElseThrow(() -> new IOException("the backup has " + volumes + " volumes, but the servers have only " + targetDisks.size() + " free slots; start another volume server, or raise -max"));
+            Disk best = disks.stream()
+                    .max(Comparator.comparingLong(disk -> disk.free[0]))
+                    .filter(disk -> disk.free[0] > 0)
+                    .orElseThrow(
+                            () -> new IOException("the backup has " + volumes + " volumes, but the servers have only "
+                                    + targetDisks.size() + " free slots; start another volume server, or raise -max"));
             best.free[0]--;
             targetDisks.add(new TargetDisk(ServerAddress.parse(best.node.address()), best.view.type()));
         }

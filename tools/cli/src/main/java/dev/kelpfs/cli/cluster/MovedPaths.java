@@ -23,6 +23,7 @@ final class MovedPaths {
      * delay.
      */
     private final Map<String, Integer> directories = new HashMap<>();
+
     private NavigableSet<String> latest = new TreeSet<>();
     private int round;
     private long untilNanos;
@@ -54,7 +55,9 @@ final class MovedPaths {
                 if (change.isDirectory()) directories.put(path, round);
             }
             if (paths.size() > MAX_PATHS) {
-                throw new IOException("more than " + MAX_PATHS + " files were renamed while the metadata was being saved;" + " keeping the previous backup. Retry when there are fewer renames");
+                throw new IOException(
+                        "more than " + MAX_PATHS + " files were renamed while the metadata was being saved;"
+                                + " keeping the previous backup. Retry when there are fewer renames");
             }
         });
         return !latest.isEmpty();
@@ -88,7 +91,8 @@ final class MovedPaths {
      * @param gone their paths at an earlier time
      * @param nanos that time, as reported by {@link FilerClient#latestChangeNanos}
      */
-    static NavigableSet<String> currentPaths(NavigableSet<String> gone, long nanos, FilerClient filer) throws IOException {
+    static NavigableSet<String> currentPaths(NavigableSet<String> gone, long nanos, FilerClient filer)
+            throws IOException {
         NavigableSet<String> present = new TreeSet<>();
         if (gone.isEmpty()) return present;
         PastChanges.visit(filer, nanos, change -> {

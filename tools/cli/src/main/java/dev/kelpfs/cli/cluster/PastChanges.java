@@ -30,7 +30,11 @@ final class PastChanges {
         if (nanos == 0 || until <= nanos) return nanos;
         // Omit the client id, because the filer may not have noticed yet that the previous stream ended.
         SubscribeMetadataRequest request = SubscribeMetadataRequest.newBuilder()
-                .setClientName("cluster.backup").setPathPrefix("/").setSinceNs(nanos).setUntilNs(until).build();
+                .setClientName("cluster.backup")
+                .setPathPrefix("/")
+                .setSinceNs(nanos)
+                .setUntilNs(until)
+                .build();
         try (ChangeStream changes = filer.follow(request)) {
             for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
                 Optional<Change> change = Change.of(next.get());

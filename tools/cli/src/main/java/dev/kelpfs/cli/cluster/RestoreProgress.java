@@ -24,6 +24,7 @@ import java.util.Set;
 record RestoreProgress(ByteString backup, long entries, long changeNanos) {
     /** Number of entries between checkpoints. */
     static final int CHECKPOINT_INTERVAL = 1000;
+
     private static final ByteString KEY = ByteString.copyFromUtf8("cluster.restore");
 
     /** Loads the checkpoint, or returns empty if no restore has started. */
@@ -37,7 +38,10 @@ record RestoreProgress(ByteString backup, long entries, long changeNanos) {
     }
 
     static void store(FilerClient filer, ByteString backup, long entries) throws IOException {
-        ByteBuffer numbers = ByteBuffer.allocate(2 * Long.BYTES).putLong(entries).putLong(filer.latestChangeNanos()).flip();
+        ByteBuffer numbers = ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(entries)
+                .putLong(filer.latestChangeNanos())
+                .flip();
         filer.putValue(KEY, backup.concat(ByteString.copyFrom(numbers)));
     }
 
@@ -63,7 +67,9 @@ record RestoreProgress(ByteString backup, long entries, long changeNanos) {
             if (change.before().isEmpty()) return;
             String path = change.before().get().path();
             Entry before = change.before().get().entry();
-            boolean isReplaced = change.isRename() || change.after().isEmpty() || !hasSameData(before, change.after().get().entry());
+            boolean isReplaced = change.isRename()
+                    || change.after().isEmpty()
+                    || !hasSameData(before, change.after().get().entry());
             // The data must match, because the change may have removed an unrelated entry that blocked the restore.
             if (isReplaced && next.containsKey(path) && hasSameData(before, next.get(path))) touched.add(path);
         });
@@ -71,6 +77,7 @@ record RestoreProgress(ByteString backup, long entries, long changeNanos) {
     }
 
     private static boolean hasSameData(Entry one, Entry other) {
-        return one.getIsDirectory() == other.getIsDirectory() && SavedMetadata.ids(one).equals(SavedMetadata.ids(other));
+        return one.getIsDirectory() == other.getIsDirectory()
+                && SavedMetadata.ids(one).equals(SavedMetadata.ids(other));
     }
 }

@@ -54,7 +54,11 @@ final class SavedCluster implements AutoCloseable {
     }
 
     static StoreEnvironment environment(ProcessContext context) {
-        return new StoreEnvironment(context.disk().get(), context.clock(), context.ticker(), context.random().get());
+        return new StoreEnvironment(
+                context.disk().get(),
+                context.clock(),
+                context.ticker(),
+                context.random().get());
     }
 
     /** Returns the scratch directory for decoding erasure-coded volumes, which is deleted afterwards. */
@@ -108,10 +112,13 @@ final class SavedCluster implements AutoCloseable {
      */
     void claim(String clusterId) throws IOException {
         if (clusterId.isEmpty()) return;
-        String known = disk.exists(cluster()) ? read(disk, cluster(), MAX_ID_BYTES).toStringUtf8() : "";
+        String known =
+                disk.exists(cluster()) ? read(disk, cluster(), MAX_ID_BYTES).toStringUtf8() : "";
         if (known.isEmpty()) assign(clusterId);
         else if (!known.equals(clusterId)) {
-            throw new IOException(directory + " holds the backup of another cluster, " + known + "; nothing was saved. Restore it with weed cluster.restore, or use a different directory for" + " cluster " + clusterId);
+            throw new IOException(directory + " holds the backup of another cluster, " + known
+                    + "; nothing was saved. Restore it with weed cluster.restore, or use a different directory for"
+                    + " cluster " + clusterId);
         }
     }
 
@@ -137,7 +144,8 @@ final class SavedCluster implements AutoCloseable {
             long size = file.size();
             ByteBuffer end = ByteBuffer.allocate((int) Math.min(maxBytes, size));
             while (end.hasRemaining()) {
-                if (file.read(end, size - end.remaining()) <= 0) throw new IOException(path + " was truncated while being read");
+                if (file.read(end, size - end.remaining()) <= 0)
+                    throw new IOException(path + " was truncated while being read");
             }
             return ByteString.copyFrom(end.flip());
         }

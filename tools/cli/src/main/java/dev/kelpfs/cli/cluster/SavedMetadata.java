@@ -31,6 +31,7 @@ import java.util.function.Predicate;
 final class SavedMetadata {
     /** SeaweedFS filers keep their change log here. It is not backed up, because it contains no user files. */
     private static final String SYSTEM_LOG = "/topics/.system/log";
+
     private static final int MAX_LOST = 100;
     /** Maximum number of missing files to remember, in case they were renamed. */
     private static final int MAX_GONE = 1_000_000;
@@ -101,11 +102,13 @@ final class SavedMetadata {
     Summary save(FilerClient filer, Runnable listener) throws IOException {
         startNanos = filer.latestChangeNanos();
         EntryWalk walk = new EntryWalk(filer);
-        MetadataFile.write(stagedFile(), sink -> walk.below("/", (parent, entry) -> {
-            if (parent.equals(SYSTEM_LOG) || parent.startsWith(SYSTEM_LOG + "/")) return;
-            sink.accept(record(parent, entry));
-            listener.run();
-        }));
+        MetadataFile.write(
+                stagedFile(),
+                sink -> walk.below("/", (parent, entry) -> {
+                    if (parent.equals(SYSTEM_LOG) || parent.startsWith(SYSTEM_LOG + "/")) return;
+                    sink.accept(record(parent, entry));
+                    listener.run();
+                }));
         // Entries that moved into an already scanned directory are missing, and entries that moved out of one may be
         // duplicated.
         MovedPaths moved = new MovedPaths(filer, startNanos);
@@ -133,13 +136,16 @@ final class SavedMetadata {
             // one.
             do {
                 if (ends.size() == MAX_ROUNDS) {
-                    throw new IOException("files such as " + moved.roots().getFirst() + " are being renamed faster than they can be looked up;" + " keeping the previous backup. Retry when there are fewer renames");
+                    throw new IOException("files such as " + moved.roots().getFirst()
+                            + " are being renamed faster than they can be looked up;"
+                            + " keeping the previous backup. Retry when there are fewer renames");
                 }
                 for (String path : moved.roots()) {
                     Optional<Entry> now = filer.find(path);
                     if (now.isEmpty()) continue;
                     sink.accept(record(parent(path), now.get()));
-                    if (now.get().getIsDirectory()) walk.below(path, (parent, entry) -> sink.accept(record(parent, entry)));
+                    if (now.get().getIsDirectory())
+                        walk.below(path, (parent, entry) -> sink.accept(record(parent, entry)));
                 }
                 ends.add(found[0]);
             } while (moved.next());
@@ -152,7 +158,9 @@ final class SavedMetadata {
                 while (read[0] == ends.get(ended[0])) ended[0]++;
                 read[0]++;
                 // An entry that was renamed again was looked up again in a later round.
-                if (moved.lastRound(EntryWalk.join(record.getDir(), record.getEntry().getName())) <= ended[0] + 1) sink.accept(record);
+                if (moved.lastRound(EntryWalk.join(
+                                record.getDir(), record.getEntry().getName()))
+                        <= ended[0] + 1) sink.accept(record);
             });
         });
         disk.delete(movedFile());
@@ -169,7 +177,8 @@ final class SavedMetadata {
     /** Streams the staged entries, except those with excluded paths. */
     private void readStaged(MetadataFile.Sink sink, Predicate<String> isExcluded) throws IOException {
         MetadataFile.read(stagedFile(), record -> {
-            if (!isExcluded.test(EntryWalk.join(record.getDir(), record.getEntry().getName()))) sink.accept(record);
+            if (!isExcluded.test(
+                    EntryWalk.join(record.getDir(), record.getEntry().getName()))) sink.accept(record);
         });
     }
 
@@ -178,7 +187,11 @@ final class SavedMetadata {
         ids(entry).forEach(id -> used.add(id.volume().value()));
         if (entry.getChunksList().stream().noneMatch(FileChunk::getIsChunkManifest)) return;
         try {
-            filer.data().visitChunks(entry, chunk -> ChunkIds.of(chunk).ifPresent(id -> used.add(id.volume().value())));
+            filer.data()
+                    .visitChunks(
+                            entry,
+                            chunk -> ChunkIds.of(chunk)
+                                    .ifPresent(id -> used.add(id.volume().value())));
         } catch (IOException unreadable) {
             // The manifest's volume is offline or lacks it. Both cases are detected when the volumes are saved.
         }
@@ -209,35 +222,40 @@ final class SavedMetadata {
         if (outdated[0] == 0) return revision;
         NavigableSet<String> gone = new TreeSet<>();
         NavigableSet<String> moved = new TreeSet<>();
-        MetadataFile.write(stagedFile(), sink -> MetadataFile.read(stagedFile(), record -> {
-            if (!isOutdated(record.getEntry(), saved)) {
-                sink.accept(record);
-                return;
-            }
-            String path = EntryWalk.join(record.getDir(), record.getEntry().getName());
-            Optional<Entry> now = filer.find(path);
-            if (now.isEmpty()) {
-                gone.add(path);
-                if (gone.size() == MAX_GONE) {
-                    moved.addAll(MovedPaths.currentPaths(gone, startNanos, filer));
-                    gone.clear();
-                }
-                return;
-            }
-            sink.accept(record.toBuilder().setEntry(now.get()).build());
-            if (!ids(now.get()).equals(ids(record.getEntry()))) {
-                addMissingVolumes(now.get(), revision);
-            } else if (revision.lost.size() < MAX_LOST) {
-                revision.lost.add(path);
-            }
-        }));
+        MetadataFile.write(
+                stagedFile(),
+                sink -> MetadataFile.read(stagedFile(), record -> {
+                    if (!isOutdated(record.getEntry(), saved)) {
+                        sink.accept(record);
+                        return;
+                    }
+                    String path =
+                            EntryWalk.join(record.getDir(), record.getEntry().getName());
+                    Optional<Entry> now = filer.find(path);
+                    if (now.isEmpty()) {
+                        gone.add(path);
+                        if (gone.size() == MAX_GONE) {
+                            moved.addAll(MovedPaths.currentPaths(gone, startNanos, filer));
+                            gone.clear();
+                        }
+                        return;
+                    }
+                    sink.accept(record.toBuilder().setEntry(now.get()).build());
+                    if (!ids(now.get()).equals(ids(record.getEntry()))) {
+                        addMissingVolumes(now.get(), revision);
+                    } else if (revision.lost.size() < MAX_LOST) {
+                        revision.lost.add(path);
+                    }
+                }));
         moved.addAll(MovedPaths.currentPaths(gone, startNanos, filer));
         addMoved(moved, filer, revision);
         return revision;
     }
 
     private void addMissingVolumes(Entry entry, Revision revision) {
-        ids(entry).stream().filter(id -> !volumes.has(id)).forEach(id -> revision.newVolumes.add(id.volume().value()));
+        ids(entry).stream()
+                .filter(id -> !volumes.has(id))
+                .forEach(id -> revision.newVolumes.add(id.volume().value()));
     }
 
     /** Adds the files that are currently at these paths. */
@@ -268,7 +286,10 @@ final class SavedMetadata {
     }
 
     static List<FileId> ids(Entry entry) {
-        return entry.getChunksList().stream().filter(chunk -> chunk.getSize() > 0).flatMap(chunk -> ChunkIds.of(chunk).stream()).toList();
+        return entry.getChunksList().stream()
+                .filter(chunk -> chunk.getSize() > 0)
+                .flatMap(chunk -> ChunkIds.of(chunk).stream())
+                .toList();
     }
 
     /** Commits the staged metadata. Called after the volumes have been saved. */
@@ -287,13 +308,18 @@ final class SavedMetadata {
     }
 
     private void requireExists() throws IOException {
-        if (!exists()) throw new IOException(directory + " does not contain a cluster backup: " + committedFile().getFileName() + " is missing");
+        if (!exists())
+            throw new IOException(directory + " does not contain a cluster backup: "
+                    + committedFile().getFileName() + " is missing");
     }
 
     /** Returns whether any saved file has data in a volume. */
     boolean hasFiles() throws IOException {
         boolean[] found = new boolean[1];
-        if (exists()) MetadataFile.read(committedFile(), record -> found[0] |= !ids(record.getEntry()).isEmpty());
+        if (exists())
+            MetadataFile.read(
+                    committedFile(),
+                    record -> found[0] |= !ids(record.getEntry()).isEmpty());
         return found[0];
     }
 }

@@ -48,7 +48,9 @@ final class VolumeUpload {
      */
     private List<Map.Entry<String, Path>> present(VolumeFiles files) {
         return Map.of(".dat", files.dat(), ".idx", files.idx(), ".vif", files.vif()).entrySet().stream()
-                .filter(file -> disk.exists(file.getValue())).sorted(Map.Entry.comparingByKey()).toList();
+                .filter(file -> disk.exists(file.getValue()))
+                .sorted(Map.Entry.comparingByKey())
+                .toList();
     }
 
     /** Returns the number of bytes to upload. */
@@ -65,35 +67,52 @@ final class VolumeUpload {
      * @throws IOException if the server rejects the volume or is out of space
      */
     void send(VolumeFiles files, TargetDisk target, LongConsumer listener) throws IOException {
-        for (Map.Entry<String, Path> file : present(files)) send(files, file.getKey(), file.getValue(), target, listener);
+        for (Map.Entry<String, Path> file : present(files))
+            send(files, file.getKey(), file.getValue(), target, listener);
         try {
-            VolumeServerGrpc.newBlockingStub(channels.to(target.server())).withDeadlineAfter(MAX_HOURS, TimeUnit.HOURS)
+            VolumeServerGrpc.newBlockingStub(channels.to(target.server()))
+                    .withDeadlineAfter(MAX_HOURS, TimeUnit.HOURS)
                     .volumeEcShardsToVolume(VolumeEcShardsToVolumeRequest.newBuilder()
-                            .setVolumeId(files.name().id().bits()).setCollection(files.name().collection().text())
-                            .setFromStaged(true).setDiskType(target.diskType()).build());
+                            .setVolumeId(files.name().id().bits())
+                            .setCollection(files.name().collection().text())
+                            .setFromStaged(true)
+                            .setDiskType(target.diskType())
+                            .build());
         } catch (StatusRuntimeException rejected) {
             throw rejected(files, target, GrpcStatusText.of(rejected.getStatus()));
         }
     }
 
     private static IOException rejected(VolumeFiles files, TargetDisk target, String reason) {
-        return new IOException(target.server() + " rejected volume " + files.name().id() + ": " + reason);
+        return new IOException(
+                target.server() + " rejected volume " + files.name().id() + ": " + reason);
     }
 
-    private void send(VolumeFiles files, String suffix, Path path, TargetDisk target, LongConsumer listener) throws IOException {
+    private void send(VolumeFiles files, String suffix, Path path, TargetDisk target, LongConsumer listener)
+            throws IOException {
         UploadCall call = new UploadCall();
-        VolumeServerGrpc.newStub(channels.to(target.server())).withDeadlineAfter(MAX_HOURS, TimeUnit.HOURS).receiveFile(call);
+        VolumeServerGrpc.newStub(channels.to(target.server()))
+                .withDeadlineAfter(MAX_HOURS, TimeUnit.HOURS)
+                .receiveFile(call);
         try (DiskFile file = disk.open(path, Open.READ)) {
             long size = file.size();
-            call.send(ReceiveFileRequest.newBuilder().setInfo(ReceiveFileInfo.newBuilder()
-                    .setVolumeId(files.name().id().bits()).setCollection(files.name().collection().text()).setExt(suffix)
-                    .setFileSize(size).setDiskType(target.diskType())).build());
+            call.send(ReceiveFileRequest.newBuilder()
+                    .setInfo(ReceiveFileInfo.newBuilder()
+                            .setVolumeId(files.name().id().bits())
+                            .setCollection(files.name().collection().text())
+                            .setExt(suffix)
+                            .setFileSize(size)
+                            .setDiskType(target.diskType()))
+                    .build());
             for (long sent = 0; sent < size; ) {
                 ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, size - sent));
                 while (piece.hasRemaining()) {
-                    if (file.read(piece, sent + piece.position()) <= 0) throw new IOException(path + " was truncated during the upload");
+                    if (file.read(piece, sent + piece.position()) <= 0)
+                        throw new IOException(path + " was truncated during the upload");
                 }
-                call.send(ReceiveFileRequest.newBuilder().setFileContent(ByteString.copyFrom(piece.flip())).build());
+                call.send(ReceiveFileRequest.newBuilder()
+                        .setFileContent(ByteString.copyFrom(piece.flip()))
+                        .build());
                 sent += piece.limit();
                 listener.accept(piece.limit());
             }
@@ -113,7 +132,8 @@ final class VolumeUpload {
     private static final class UploadCall implements ClientResponseObserver<ReceiveFileRequest, ReceiveFileResponse> {
         private final CompletableFuture<ReceiveFileResponse> response = new CompletableFuture<>();
         private final Semaphore changes = new Semaphore(0);
-        private final CompletableFuture<ClientCallStreamObserver<ReceiveFileRequest>> requests = new CompletableFuture<>();
+        private final CompletableFuture<ClientCallStreamObserver<ReceiveFileRequest>> requests =
+                new CompletableFuture<>();
 
         @Override
         public void beforeStart(ClientCallStreamObserver<ReceiveFileRequest> call) {

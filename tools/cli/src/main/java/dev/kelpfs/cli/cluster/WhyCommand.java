@@ -6,8 +6,8 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.console.why.Check;
 import dev.kelpfs.console.why.Check.Verdict;
 import dev.kelpfs.console.why.RejectedRequest;
@@ -42,7 +42,8 @@ public final class WhyCommand implements Command {
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("filer", "localhost:8888", "filer address"),
-            Flag.text("path", "", "a bucket, a path such as /buckets/pictures/a.jpg, or the id of a rejected S3 request"),
+            Flag.text(
+                    "path", "", "a bucket, a path such as /buckets/pictures/a.jpg, or the id of a rejected S3 request"),
             Flag.text("user", "", "user who performs the write; empty skips the permission check"),
             Flag.text("o", "text", "output format: text or json")));
 
@@ -87,9 +88,11 @@ public final class WhyCommand implements Command {
         return tool.run(() -> print(checks(invocation, tool), invocation));
     }
 
-    private static List<Check> checks(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static List<Check> checks(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException {
         String path = invocation.flags().text("path");
-        if (path.isEmpty()) throw new InvalidArgumentsException("missing -path; specify a bucket, a path or a request id");
+        if (path.isEmpty())
+            throw new InvalidArgumentsException("missing -path; specify a bucket, a path or a request id");
         boolean isRequest = RejectedRequest.isId(path);
         EntryPath target;
         ClientTls tls;
@@ -104,17 +107,22 @@ public final class WhyCommand implements Command {
         // Fail fast if no filer responds; the file tree below would wait longer.
         FilerAccess.connect(invocation, tool, "filer").close();
         List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text("filer"));
-        try (RemoteFileTree files = RemoteFileTree.connect(FilerClientOptions.of(filers).withTls(tls), id -> "");
+        try (RemoteFileTree files =
+                        RemoteFileTree.connect(FilerClientOptions.of(filers).withTls(tls), id -> "");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, tls)) {
             MasterRpc masters = new MasterRpc(
                     files.masters(), channels, invocation.context().ticker(), Sleeper.sleeping(), MASTER_TIMEOUT);
-            Identities users = StoredIdentities.read(files, invocation.context().clock(), invocation.context().random().get());
+            Identities users = StoredIdentities.read(
+                    files,
+                    invocation.context().clock(),
+                    invocation.context().random().get());
             WriteChecks checks = new WriteChecks(files, () -> users, masters);
             if (!isRequest) return checks.of(target, invocation.flags().text("user"));
-            RejectedRequest refused = checks.rejected(path).orElseThrow(() -> new IOException(
-                    "no rejected request with id " + path + " found; S3 gateways keep them for one hour"));
+            RejectedRequest refused = checks.rejected(path)
+                    .orElseThrow(() -> new IOException(
+                            "no rejected request with id " + path + " found; S3 gateways keep them for one hour"));
             tool.printMessage(refused.text() + ", at " + refused.time() + ". Current state:");
             return checks.of(refused);
         }
@@ -123,11 +131,15 @@ public final class WhyCommand implements Command {
     private static boolean print(List<Check> checks, Invocation invocation) throws InvalidArgumentsException {
         PrintStream out = invocation.context().out();
         String format = invocation.flags().text("o");
-        if (!format.equals("text") && !format.equals("json")) throw new InvalidArgumentsException("-o must be text or json, got " + format);
+        if (!format.equals("text") && !format.equals("json"))
+            throw new InvalidArgumentsException("-o must be text or json, got " + format);
         for (Check check : checks) {
             if (format.equals("json")) {
-                out.println(new JsonObject().put("question", check.question()).put("verdict", check.verdict().text())
-                        .put("reason", check.reason()).put("next", check.nextStep()));
+                out.println(new JsonObject()
+                        .put("question", check.question())
+                        .put("verdict", check.verdict().text())
+                        .put("reason", check.reason())
+                        .put("next", check.nextStep()));
             } else {
                 out.printf("%-45s%-12s%s%n", check.question(), check.verdict().text(), check.reason());
                 if (!check.nextStep().isEmpty()) out.println("  " + check.nextStep());

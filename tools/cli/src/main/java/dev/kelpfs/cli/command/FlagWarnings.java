@@ -1,8 +1,8 @@
 package dev.kelpfs.cli.command;
 
+import dev.kelpfs.flags.FeatureStatus;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
-import dev.kelpfs.flags.FeatureStatus;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,12 +19,13 @@ public final class FlagWarnings {
         List<String> notices = new ArrayList<>();
         for (Flag flag : flags.changed()) {
             switch (flag.support()) {
-                case FeatureStatus.Supported _ -> { }
+                case FeatureStatus.Supported _ -> {}
                 case FeatureStatus.Ignored(var what) ->
                     notices.add("-" + flag.name() + " has no effect yet: this release has no " + what);
                 case FeatureStatus.Unneeded(var why) -> notices.add("-" + flag.name() + " has no effect: " + why);
-                case FeatureStatus.Rejected(var what) -> throw new StartException(
-                        "-" + flag.name() + " is set, but this release has no " + what + "; refusing to start without it");
+                case FeatureStatus.Rejected(var what) ->
+                    throw new StartException("-" + flag.name() + " is set, but this release has no " + what
+                            + "; refusing to start without it");
             }
         }
         return notices;

@@ -22,6 +22,7 @@ public record Invocation(FlagValues global, FlagValues flags, List<String> argum
      * @param unit the unit being counted, such as "files"; empty to count only bytes
      */
     public Progress progress(String task, String unit) {
-        return context.progress().start(task, unit, flags.isGiven("o") && flags.text("o").equals("json"));
+        return context.progress()
+                .start(task, unit, flags.isGiven("o") && flags.text("o").equals("json"));
     }
 }

@@ -4,8 +4,8 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.flags.FlagTable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,8 +80,9 @@ public final class AutocompleteCommand implements Command {
                 install(invocation, tool);
                 return true;
             }
-            CompletionShell shell = CompletionShell.named(action).orElseThrow(() -> new InvalidArgumentsException(
-                    "no completion script for \"" + action + "\"; expected one of bash, zsh, fish or install"));
+            CompletionShell shell = CompletionShell.named(action)
+                    .orElseThrow(() -> new InvalidArgumentsException(
+                            "no completion script for \"" + action + "\"; expected one of bash, zsh, fish or install"));
             invocation.context().out().print(script(shell));
             return true;
         });
@@ -93,10 +94,14 @@ public final class AutocompleteCommand implements Command {
 
     private void install(Invocation invocation, ToolRun tool) throws IOException {
         String shellPath = invocation.context().environment().getOrDefault("SHELL", "");
-        CompletionShell shell = CompletionShell.named(shellPath).orElseThrow(() -> new IOException(
-                "no completion script for your shell (SHELL is \"" + shellPath + "\"); print one with weed autocomplete bash, zsh or fish"));
-        Path home = invocation.context().home()
-                .orElseThrow(() -> new IOException("cannot determine your home directory; print the script and install it manually"));
+        CompletionShell shell = CompletionShell.named(shellPath)
+                .orElseThrow(() -> new IOException("no completion script for your shell (SHELL is \"" + shellPath
+                        + "\"); print one with weed autocomplete bash, zsh or fish"));
+        Path home = invocation
+                .context()
+                .home()
+                .orElseThrow(() -> new IOException(
+                        "cannot determine your home directory; print the script and install it manually"));
         Path file = shell.file(home);
         if (Files.exists(file) && !Files.readString(file).contains(CompletionShell.MARK)) {
             throw new IOException(file + " already exists and was not created by this command; move it first");

@@ -15,7 +15,10 @@ enum CompletionShell {
         String script(CompletionWords words) {
             StringBuilder cases = new StringBuilder();
             for (Entry command : words.commands()) {
-                cases.append("        ").append(command.name()).append(") flags='").append(flags(command.flags()))
+                cases.append("        ")
+                        .append(command.name())
+                        .append(") flags='")
+                        .append(flags(command.flags()))
                         .append("' ;;\n");
             }
             return MARK + """
@@ -45,14 +48,19 @@ enum CompletionShell {
                     """.formatted(names(words), cases, flags(words.globalFlags()));
         }
     },
-    ZSH("zsh", ".zsh/completions/_weed",
+    ZSH(
+            "zsh",
+            ".zsh/completions/_weed",
             "add fpath=(~/.zsh/completions $fpath) before compinit in ~/.zshrc, then open a new shell") {
         @Override
         String script(CompletionWords words) {
             StringBuilder cases = new StringBuilder();
             for (Entry command : words.commands()) {
-                cases.append("        ").append(command.name()).append(")\n            _arguments \\\n")
-                        .append(specs(command.flags())).append("                '*:file:_files' ;;\n");
+                cases.append("        ")
+                        .append(command.name())
+                        .append(")\n            _arguments \\\n")
+                        .append(specs(command.flags()))
+                        .append("                '*:file:_files' ;;\n");
             }
             String commands = words.commands().stream()
                     .map(command -> "        '" + command.name() + ":" + quoted(command.summary()) + "'\n")
@@ -85,8 +93,13 @@ enum CompletionShell {
             String none = "not __fish_seen_subcommand_from " + names(words);
             words.globalFlags().forEach(shellName -> script.append(line(none, shellName)));
             for (Entry command : words.commands()) {
-                script.append("complete -c weed -n '").append(none).append("' -a '").append(command.name()).append("' -d '")
-                        .append(quoted(command.summary())).append("'\n");
+                script.append("complete -c weed -n '")
+                        .append(none)
+                        .append("' -a '")
+                        .append(command.name())
+                        .append("' -d '")
+                        .append(quoted(command.summary()))
+                        .append("'\n");
                 String chosen = "__fish_seen_subcommand_from " + command.name();
                 script.append("complete -c weed -n '").append(chosen).append("' -F\n");
                 command.flags().forEach(shellName -> script.append(line(chosen, shellName)));
@@ -95,8 +108,9 @@ enum CompletionShell {
         }
 
         private String line(String condition, Word shellName) {
-            return "complete -c weed -n '" + condition + "' -o '" + shellName.flag().substring(1) + "'"
-                    + (shellName.takesValue() ? " -r" : "") + " -d '" + quoted(shellName.help()) + "'\n";
+            return "complete -c weed -n '" + condition + "' -o '"
+                    + shellName.flag().substring(1) + "'" + (shellName.takesValue() ? " -r" : "") + " -d '"
+                    + quoted(shellName.help()) + "'\n";
         }
     };
 
@@ -118,7 +132,9 @@ enum CompletionShell {
     /** Finds a shell by its name or executable path. */
     static Optional<CompletionShell> named(String name) {
         String base = name.substring(name.lastIndexOf('/') + 1);
-        return Arrays.stream(values()).filter(shell -> shell.shellName.equals(base)).findFirst();
+        return Arrays.stream(values())
+                .filter(shell -> shell.shellName.equals(base))
+                .findFirst();
     }
 
     String shellName() {
@@ -140,13 +156,15 @@ enum CompletionShell {
     }
 
     private static String flags(List<Word> words) {
-        return words.stream().map(shellName -> shellName.flag() + (shellName.takesValue() ? "=" : "")).collect(Collectors.joining(" "));
+        return words.stream()
+                .map(shellName -> shellName.flag() + (shellName.takesValue() ? "=" : ""))
+                .collect(Collectors.joining(" "));
     }
 
     private static String specs(List<Word> words) {
         return words.stream()
-                .map(shellName -> "                '" + shellName.flag() + (shellName.takesValue() ? "=" : "") + "[" + quoted(shellName.help())
-                        + "]" + (shellName.takesValue() ? ":value:_files" : "") + "' \\\n")
+                .map(shellName -> "                '" + shellName.flag() + (shellName.takesValue() ? "=" : "") + "["
+                        + quoted(shellName.help()) + "]" + (shellName.takesValue() ? ":value:_files" : "") + "' \\\n")
                 .collect(Collectors.joining());
     }
 

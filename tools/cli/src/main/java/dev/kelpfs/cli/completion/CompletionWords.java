@@ -22,13 +22,17 @@ record CompletionWords(List<Word> globalFlags, List<Entry> commands) {
     static CompletionWords of(Collection<Flag> globalFlags, List<Command> commands) {
         List<Entry> entries = new ArrayList<>();
         for (Command command : commands) {
-            if (command.isSupported()) entries.add(new Entry(command.name(), command.summary(), words(command.flags().flags())));
+            if (command.isSupported())
+                entries.add(new Entry(
+                        command.name(), command.summary(), words(command.flags().flags())));
         }
         entries.add(new Entry("help", "list commands, or show help for one command", List.of()));
         return new CompletionWords(words(globalFlags), List.copyOf(entries));
     }
 
     private static List<Word> words(Collection<Flag> flags) {
-        return flags.stream().map(flag -> new Word("-" + flag.name(), flag.help(), flag.type() != FlagType.SWITCH)).toList();
+        return flags.stream()
+                .map(flag -> new Word("-" + flag.name(), flag.help(), flag.type() != FlagType.SWITCH))
+                .toList();
     }
 }

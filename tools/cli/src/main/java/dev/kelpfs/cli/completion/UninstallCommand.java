@@ -30,7 +30,8 @@ public final class UninstallCommand implements Command {
 
     @Override
     public String description() {
-        return "Removes the bash, zsh and fish scripts installed by weed autocomplete. Other scripts are left" + " alone.";
+        return "Removes the bash, zsh and fish scripts installed by weed autocomplete. Other scripts are left"
+                + " alone.";
     }
 
     @Override
@@ -47,7 +48,10 @@ public final class UninstallCommand implements Command {
     public ExitCode run(Invocation invocation) throws StartException {
         ToolRun tool = new ToolRun(invocation, name());
         return tool.run(() -> {
-            Path home = invocation.context().home().orElseThrow(() -> new IOException("cannot determine your home directory"));
+            Path home = invocation
+                    .context()
+                    .home()
+                    .orElseThrow(() -> new IOException("cannot determine your home directory"));
             boolean any = false;
             for (CompletionShell shell : CompletionShell.values()) {
                 Path file = shell.file(home);

@@ -17,10 +17,16 @@ public final class ConfigurationFiles {
     public static ConfigurationLoader of(Invocation invocation) {
         ProcessContext process = invocation.context();
         String configDirectory = invocation.global().text("config_dir");
-        boolean isWorkingDirectoryImplicit = configDirectory.isEmpty() || !LocalPath.of(configDirectory).toAbsolutePath().normalize().equals(Path.of("").toAbsolutePath());
+        boolean isWorkingDirectoryImplicit = configDirectory.isEmpty()
+                || !LocalPath.of(configDirectory)
+                        .toAbsolutePath()
+                        .normalize()
+                        .equals(Path.of("").toAbsolutePath());
         return new ConfigurationLoader(
-                ConfigurationDirectory.of(configDirectory, process.home()), isWorkingDirectoryImplicit ? unshared(process.files()) : process.files(),
-                process.environment(), ConfigurationKeys.ALL);
+                ConfigurationDirectory.of(configDirectory, process.home()),
+                isWorkingDirectoryImplicit ? unshared(process.files()) : process.files(),
+                process.environment(),
+                ConfigurationKeys.ALL);
     }
 
     /** Rejects files in a world-writable working directory, which is often just wherever the user happened to be. */
@@ -28,7 +34,8 @@ public final class ConfigurationFiles {
         return file -> {
             Optional<String> text = files.read(file);
             boolean isInWorkingDirectory = Path.of(".").equals(file.getParent());
-            if (text.isPresent() && isInWorkingDirectory) WorldWritablePaths.reject(Path.of("."), "to load configuration from there, pass -config_dir=.");
+            if (text.isPresent() && isInWorkingDirectory)
+                WorldWritablePaths.reject(Path.of("."), "to load configuration from there, pass -config_dir=.");
             return text;
         };
     }

@@ -32,26 +32,71 @@ final class UnreadKeys {
     private static void security(List<KnownKey> keys) {
         for (String server : List.of("admin", "worker", "mq", "msg_broker", "msg_agent")) {
             keys.addAll(KnownKey.rejected(
-                    Set.of(server), "grpc." + server, "cert", "key", "client_cert", "client_key", "allowed_commonNames"));
+                    Set.of(server),
+                    "grpc." + server,
+                    "cert",
+                    "key",
+                    "client_cert",
+                    "client_key",
+                    "allowed_commonNames"));
         }
         keys.addAll(KnownKey.rejected(ADMIN, "admin", "user", "password", "readonly.user", "readonly.password"));
     }
 
     private static void maintenance(List<KnownKey> keys) {
-        keys.addAll(KnownKey.ignored(ADMIN, "maintenance.vacuum", "enabled", "garbage_threshold", "scan_interval_seconds",
-                "max_concurrent", "min_volume_age_seconds", "retry_limit", "retry_backoff_seconds"));
-        keys.addAll(KnownKey.ignored(ADMIN, "maintenance.balance", "enabled", "imbalance_threshold", "scan_interval_seconds",
-                "max_concurrent", "min_server_count", "retry_limit", "retry_backoff_seconds"));
-        keys.addAll(KnownKey.ignored(ADMIN, "maintenance.erasure_coding", "enabled", "fullness_ratio", "quiet_for_seconds",
-                "scan_interval_seconds", "max_concurrent", "min_size_mb", "collection_filter", "preferred_tags",
-                "replica_placement", "retry_limit", "retry_backoff_seconds"));
+        keys.addAll(KnownKey.ignored(
+                ADMIN,
+                "maintenance.vacuum",
+                "enabled",
+                "garbage_threshold",
+                "scan_interval_seconds",
+                "max_concurrent",
+                "min_volume_age_seconds",
+                "retry_limit",
+                "retry_backoff_seconds"));
+        keys.addAll(KnownKey.ignored(
+                ADMIN,
+                "maintenance.balance",
+                "enabled",
+                "imbalance_threshold",
+                "scan_interval_seconds",
+                "max_concurrent",
+                "min_server_count",
+                "retry_limit",
+                "retry_backoff_seconds"));
+        keys.addAll(KnownKey.ignored(
+                ADMIN,
+                "maintenance.erasure_coding",
+                "enabled",
+                "fullness_ratio",
+                "quiet_for_seconds",
+                "scan_interval_seconds",
+                "max_concurrent",
+                "min_size_mb",
+                "collection_filter",
+                "preferred_tags",
+                "replica_placement",
+                "retry_limit",
+                "retry_backoff_seconds"));
     }
 
     private static void filer(List<KnownKey> keys) {
         keys.addAll(KnownKey.ignored(FILER_AND_S3, "credential", "filer_etc.enabled", "memory.enabled"));
-        keys.addAll(KnownKey.ignored(FILER_AND_S3, "credential.postgres", "enabled", "hostname", "port", "username",
-                "password", "database", "schema", "sslmode", "table_prefix", "connection_max_idle",
-                "connection_max_open", "connection_max_lifetime_seconds"));
+        keys.addAll(KnownKey.ignored(
+                FILER_AND_S3,
+                "credential.postgres",
+                "enabled",
+                "hostname",
+                "port",
+                "username",
+                "password",
+                "database",
+                "schema",
+                "sslmode",
+                "table_prefix",
+                "connection_max_idle",
+                "connection_max_open",
+                "connection_max_lifetime_seconds"));
     }
 
     private static void notification(List<KnownKey> keys) {
@@ -59,19 +104,41 @@ final class UnreadKeys {
             keys.addAll(KnownKey.ignored(FILER, "notification." + queue, "enabled"));
         }
         keys.addAll(KnownKey.ignored(FILER, "notification.kafka", "offsetFile", "offsetSaveIntervalSeconds"));
-        keys.addAll(KnownKey.ignored(FILER, "notification.aws_sqs",
-                "aws_access_key_id", "aws_secret_access_key", "region", "sqs_queue_name"));
-        keys.addAll(KnownKey.ignored(FILER, "notification.google_pub_sub", "google_application_credentials", "project_id", "topic"));
+        keys.addAll(KnownKey.ignored(
+                FILER,
+                "notification.aws_sqs",
+                "aws_access_key_id",
+                "aws_secret_access_key",
+                "region",
+                "sqs_queue_name"));
+        keys.addAll(KnownKey.ignored(
+                FILER, "notification.google_pub_sub", "google_application_credentials", "project_id", "topic"));
         keys.addAll(KnownKey.ignored(FILER, "notification.gocdk_pub_sub", "topic_url", "sub_url"));
-        keys.addAll(KnownKey.ignored(FILER, "notification.webhook",
-                "max_retries", "backoff_seconds", "max_backoff_seconds", "buffer_size"));
+        keys.addAll(KnownKey.ignored(
+                FILER, "notification.webhook", "max_retries", "backoff_seconds", "max_backoff_seconds", "buffer_size"));
     }
 
     private static void replication(List<KnownKey> keys) {
-        keys.addAll(KnownKey.ignored(TOOLS, "sink.filer", "enabled", "grpcAddress", "directory", "replication", "collection",
-                "ttlSec", "is_incremental"));
+        keys.addAll(KnownKey.ignored(
+                TOOLS,
+                "sink.filer",
+                "enabled",
+                "grpcAddress",
+                "directory",
+                "replication",
+                "collection",
+                "ttlSec",
+                "is_incremental"));
         keys.addAll(KnownKey.ignored(TOOLS, "sink.azure", "client_id"));
-        keys.addAll(KnownKey.ignored(TOOLS, "sink.backblaze", "enabled", "b2_account_id", "b2_master_application_key", "b2_region",
-                "bucket", "directory", "is_incremental"));
+        keys.addAll(KnownKey.ignored(
+                TOOLS,
+                "sink.backblaze",
+                "enabled",
+                "b2_account_id",
+                "b2_master_application_key",
+                "b2_region",
+                "bucket",
+                "directory",
+                "is_incremental"));
     }
 }

@@ -18,7 +18,8 @@ public final class WorldWritablePaths {
      * @throws IOException if it is world-writable; the message explains what to do
      */
     public static void reject(Path path, String remedy) throws IOException {
-        boolean hasPermissions = path.getFileSystem().supportedFileAttributeViews().contains("posix");
+        boolean hasPermissions =
+                path.getFileSystem().supportedFileAttributeViews().contains("posix");
         if (!hasPermissions || !Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_WRITE)) return;
         throw new IOException(path.toAbsolutePath().normalize() + " is world-writable; " + remedy);
     }

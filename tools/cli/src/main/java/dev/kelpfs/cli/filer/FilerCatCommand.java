@@ -4,8 +4,8 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 
 /** The {@code weed filer.cat} command. Source: docs/protocol/command-line.md, Other commands. */
 public final class FilerCatCommand implements Command {
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("o", "", "write to this file, which appears only once it is complete")));
+    private static final FlagTable FLAGS =
+            FlagTable.of(List.of(Flag.text("o", "", "write to this file, which appears only once it is complete")));
 
     @Override
     public String name() {
@@ -39,7 +39,8 @@ public final class FilerCatCommand implements Command {
 
     @Override
     public String description() {
-        return "Prints the content of one file, read directly from the volume servers. Fails if the file does not" + " exist.";
+        return "Prints the content of one file, read directly from the volume servers. Fails if the file does not"
+                + " exist.";
     }
 
     @Override

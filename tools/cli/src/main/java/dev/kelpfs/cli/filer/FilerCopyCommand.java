@@ -5,8 +5,8 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.filerclient.DataAccess;
 import dev.kelpfs.filerclient.FilerClient;
@@ -24,16 +24,24 @@ public final class FilerCopyCommand implements Command {
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("include", "", "copy only files whose name matches this pattern, such as *.jpg"),
-            Flag.toggle("check.size", false,
-            "skip files that already exist with the same size, for example to resume an interrupted run"),
+            Flag.toggle(
+                    "check.size",
+                    false,
+                    "skip files that already exist with the same size, for example to resume an interrupted run"),
             Flag.integer("c", 8, "number of files to copy in parallel"),
             Flag.toggle("verbose", false, "list each file"),
-            ClusterFlags.COLLECTION, ClusterFlags.REPLICATION, ClusterFlags.DISK,
+            ClusterFlags.COLLECTION,
+            ClusterFlags.REPLICATION,
+            ClusterFlags.DISK,
             Flag.text("ttl", "", "TTL, such as 3d; empty for no expiry"),
             Flag.integer("maxMB", 0, "chunk size for large files in MiB; 0 uses the filer's setting"),
-            Flag.integer("concurrentChunks", 8, "number of chunks per file to upload concurrently").ignored("setting for chunk concurrency; it is fixed at 4"),
-            Flag.text("volumeServerAccess", "direct",
-                    "how to reach the volume servers: direct, publicUrl, or filerProxy if only the filer" + " is reachable")));
+            Flag.integer("concurrentChunks", 8, "number of chunks per file to upload concurrently")
+                    .ignored("setting for chunk concurrency; it is fixed at 4"),
+            Flag.text(
+                    "volumeServerAccess",
+                    "direct",
+                    "how to reach the volume servers: direct, publicUrl, or filerProxy if only the filer"
+                            + " is reachable")));
 
     @Override
     public String name() {
@@ -85,23 +93,32 @@ public final class FilerCopyCommand implements Command {
 
     private static boolean copy(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         List<String> arguments = invocation.arguments();
-        if (arguments.size() < 2) throw new InvalidArgumentsException("expected one or more files or directories, followed by the target directory URL");
+        if (arguments.size() < 2)
+            throw new InvalidArgumentsException(
+                    "expected one or more files or directories, followed by the target directory URL");
         FilerUrl target = FilerUrl.parse(arguments.getLast());
         if (!target.path().endsWith("/")) {
-            throw new InvalidArgumentsException("the target is a directory, so its URL must end with a slash: " + arguments.getLast() + "/");
+            throw new InvalidArgumentsException(
+                    "the target is a directory, so its URL must end with a slash: " + arguments.getLast() + "/");
         }
         long concurrency = invocation.flags().integer("c");
-        if (concurrency < 1 || concurrency > MAX_CONCURRENT) throw new InvalidArgumentsException("-c must be between 1 and " + MAX_CONCURRENT + ", got " + concurrency);
-        Placement placement = ClusterFlags.placement(invocation).withTtl(ClusterFlags.ttl(invocation.flags().text("ttl")));
+        if (concurrency < 1 || concurrency > MAX_CONCURRENT)
+            throw new InvalidArgumentsException("-c must be between 1 and " + MAX_CONCURRENT + ", got " + concurrency);
+        Placement placement = ClusterFlags.placement(invocation)
+                .withTtl(ClusterFlags.ttl(invocation.flags().text("ttl")));
         if (placement.ttl().duration().toSeconds() > Integer.MAX_VALUE) {
-            throw new InvalidArgumentsException("-ttl must be at most 68 years, got " + placement.ttl() + "; omit it to keep files indefinitely");
+            throw new InvalidArgumentsException(
+                    "-ttl must be at most 68 years, got " + placement.ttl() + "; omit it to keep files indefinitely");
         }
         long chunkMegabytes = invocation.flags().integer("maxMB");
         if (chunkMegabytes < 0 || chunkMegabytes > MAX_CHUNK_MEGABYTES) {
-            throw new InvalidArgumentsException("-maxMB must be between 0 and " + MAX_CHUNK_MEGABYTES + ", got " + chunkMegabytes);
+            throw new InvalidArgumentsException(
+                    "-maxMB must be between 0 and " + MAX_CHUNK_MEGABYTES + ", got " + chunkMegabytes);
         }
         DataAccess access = access(invocation.flags().text("volumeServerAccess"));
-        List<Path> sources = arguments.subList(0, arguments.size() - 1).stream().map(Path::of).toList();
+        List<Path> sources = arguments.subList(0, arguments.size() - 1).stream()
+                .map(Path::of)
+                .toList();
         try (FilerClient filer = target.connect(
                 invocation, tool, options -> options.withAccess(access).withChunksOf((int) chunkMegabytes << 20))) {
             return new TreeCopy(invocation, tool, filer, placement, (int) concurrency).run(sources, target.path());

@@ -7,8 +7,8 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerClient;
@@ -39,8 +39,13 @@ public final class FilerMetaTailCommand implements Command {
             Flag.text("pathPrefix", "/", "show only changes to paths with this prefix"),
             Flag.duration("timeAgo", "0", "start this long ago; 0 starts now"),
             Flag.duration("untilTimeAgo", "0", "stop at changes from this long ago; 0 follows until interrupted"),
-            Flag.text("pattern", "", "show only names that match this pattern, such as *.jpg;" + " a pattern with a slash matches full paths"),
-            Flag.text("es", "", "Elasticsearch servers in which to index the entries").ignored("Elasticsearch indexing"),
+            Flag.text(
+                    "pattern",
+                    "",
+                    "show only names that match this pattern, such as *.jpg;"
+                            + " a pattern with a slash matches full paths"),
+            Flag.text("es", "", "Elasticsearch servers in which to index the entries")
+                    .ignored("Elasticsearch indexing"),
             Flag.text("es.index", "seaweedfs", "Elasticsearch index name").ignored("Elasticsearch indexing")));
 
     @Override
@@ -87,8 +92,10 @@ public final class FilerMetaTailCommand implements Command {
         Instant now = invocation.context().clock().instant();
         Duration until = flags.duration("untilTimeAgo");
         SubscribeMetadataRequest.Builder request = SubscribeMetadataRequest.newBuilder()
-                .setClientName("tail").setClientId(invocation.context().random().get().nextInt())
-                .setPathPrefix(flags.text("pathPrefix")).setSinceNs(EpochNanos.of(now.minus(flags.duration("timeAgo"))));
+                .setClientName("tail")
+                .setClientId(invocation.context().random().get().nextInt())
+                .setPathPrefix(flags.text("pathPrefix"))
+                .setSinceNs(EpochNanos.of(now.minus(flags.duration("timeAgo"))));
         if (!until.isZero()) request.setUntilNs(EpochNanos.of(now.minus(until)));
         try (FilerClient filer = FilerAccess.connect(invocation, tool, "filer")) {
             while (true) {
@@ -96,7 +103,8 @@ public final class FilerMetaTailCommand implements Command {
                     print(changes, request, filter, invocation.context().out());
                     return true;
                 } catch (FilerException failure) {
-                    if (failure.reason() != FilerException.Reason.REJECTED) tool.printMessage(String.valueOf(failure.getMessage()));
+                    if (failure.reason() != FilerException.Reason.REJECTED)
+                        tool.printMessage(String.valueOf(failure.getMessage()));
                     else throw failure;
                 }
                 if (invocation.context().out().checkError()) return false;
@@ -114,7 +122,10 @@ public final class FilerMetaTailCommand implements Command {
      * @param request advanced past each processed change
      */
     private static void print(
-            ChangeStream changes, SubscribeMetadataRequest.Builder request, Predicate<SubscribeMetadataResponse> filter, PrintStream out)
+            ChangeStream changes,
+            SubscribeMetadataRequest.Builder request,
+            Predicate<SubscribeMetadataResponse> filter,
+            PrintStream out)
             throws FilerException, InvalidProtocolBufferException {
         JsonFormat.Printer json = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
         for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {

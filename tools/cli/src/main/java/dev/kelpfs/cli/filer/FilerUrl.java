@@ -2,8 +2,8 @@ package dev.kelpfs.cli.filer;
 
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
@@ -41,7 +41,8 @@ record FilerUrl(ServerAddress filer, String path) {
     }
 
     private static InvalidArgumentsException invalid(String text) {
-        return new InvalidArgumentsException("expected a filer URL such as http://localhost:8888/pictures/, got \"" + text + "\"");
+        return new InvalidArgumentsException(
+                "expected a filer URL such as http://localhost:8888/pictures/, got \"" + text + "\"");
     }
 
     /**
@@ -49,7 +50,8 @@ record FilerUrl(ServerAddress filer, String path) {
      *
      * @param options customizes the client options
      */
-    FilerClient connect(Invocation invocation, ToolRun tool, UnaryOperator<FilerClientOptions> options) throws IOException {
+    FilerClient connect(Invocation invocation, ToolRun tool, UnaryOperator<FilerClientOptions> options)
+            throws IOException {
         return FilerAccess.connect(invocation, tool, options.apply(FilerClientOptions.of(filer)));
     }
 }

@@ -7,8 +7,8 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.configuration.ConfigurationFiles;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.tls.ClientTls;
@@ -85,21 +85,33 @@ public final class S3RewrapCommand implements Command {
         ClientTls tls;
         try {
             tls = ClusterAccess.tls(invocation, tool::printMessage);
-            settings = KmsSettings.of(ConfigurationFiles.of(invocation).load(List.of("security")), invocation.context().files())
-                    .orElseThrow(() -> new InvalidArgumentsException("no KMS is configured under [kms.providers] in security.toml"));
+            settings = KmsSettings.of(
+                            ConfigurationFiles.of(invocation).load(List.of("security")),
+                            invocation.context().files())
+                    .orElseThrow(() -> new InvalidArgumentsException(
+                            "no KMS is configured under [kms.providers] in security.toml"));
         } catch (ConfigurationException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
         }
-        try (RemoteFileTree files = RemoteFileTree.connect(FilerClientOptions.of(filers).withTls(tls), id -> "");
-                KeyManagement service = KeyManagement.start(settings, invocation.context().ticker())) {
+        try (RemoteFileTree files =
+                        RemoteFileTree.connect(FilerClientOptions.of(filers).withTls(tls), id -> "");
+                KeyManagement service =
+                        KeyManagement.start(settings, invocation.context().ticker())) {
             String bucket = invocation.flags().text("bucket");
             EntryPath directory = bucket.isEmpty() ? files.buckets() : bucket(files, bucket);
             Rewrapping run = new Rewrapping(
-                    new S3FileTree(files), service, (path, problem) -> tool.printMessage("failed to rewrap " + path + ": " + problem));
+                    new S3FileTree(files),
+                    service,
+                    (path, problem) -> tool.printMessage("failed to rewrap " + path + ": " + problem));
             try (Progress _ = invocation.progress("rewrapping keys", "")) {
                 run.run(directory);
             }
-            invocation.context().out().println(run.changed() + " of " + run.objects() + " objects with keys from " + settings.address() + " used an old key version" + (run.failed() > 0 ? ", " + run.failed() + " failed to rewrap" : ""));
+            invocation
+                    .context()
+                    .out()
+                    .println(run.changed() + " of " + run.objects() + " objects with keys from " + settings.address()
+                            + " used an old key version"
+                            + (run.failed() > 0 ? ", " + run.failed() + " failed to rewrap" : ""));
             return run.failed() == 0;
         } catch (S3Exception failure) {
             throw new IOException(failure.reason() + " Completed work is kept; run the command again", failure);
@@ -107,7 +119,8 @@ public final class S3RewrapCommand implements Command {
     }
 
     private static EntryPath bucket(RemoteFileTree files, String name) throws IOException, InvalidArgumentsException {
-        if (name.contains("/") || name.startsWith(".")) throw new InvalidArgumentsException("-bucket must be a bucket name, got " + name);
+        if (name.contains("/") || name.startsWith("."))
+            throw new InvalidArgumentsException("-bucket must be a bucket name, got " + name);
         EntryPath path = files.buckets().child(name);
         if (files.find(path).isEmpty()) throw new IOException("bucket " + name + " does not exist");
         return path;

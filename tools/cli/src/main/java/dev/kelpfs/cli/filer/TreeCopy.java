@@ -3,8 +3,8 @@ package dev.kelpfs.cli.filer;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.tool.EscapingSymlinks;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.IoErrorText;
 import dev.kelpfs.entry.EntryMode;
@@ -56,7 +56,8 @@ final class TreeCopy {
      *
      * @param concurrency number of files copied concurrently
      */
-    TreeCopy(Invocation invocation, ToolRun tool, FilerClient filer, Placement placement, int concurrency) throws InvalidArgumentsException {
+    TreeCopy(Invocation invocation, ToolRun tool, FilerClient filer, Placement placement, int concurrency)
+            throws InvalidArgumentsException {
         this.invocation = invocation;
         this.tool = tool;
         this.filer = filer;
@@ -89,7 +90,8 @@ final class TreeCopy {
             counting.interrupt();
         }
         String skippedText = skipped.get() == 0 ? "" : ", skipped " + skipped + " existing";
-        tool.printMessage("copied " + copied + " files" + skippedText + (failed.get() == 0 ? "" : ", " + failed + " failed"));
+        tool.printMessage(
+                "copied " + copied + " files" + skippedText + (failed.get() == 0 ? "" : ", " + failed + " failed"));
         return failed.get() == 0;
     }
 
@@ -100,21 +102,24 @@ final class TreeCopy {
         long[] found = new long[2];
         try {
             for (Path source : sources) {
-                Files.walkFileTree(source, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        if (attributes.isRegularFile() && included.matches(file.getFileName())) {
-                            found[0]++;
-                            found[1] += attributes.size();
-                        }
-                        return Thread.currentThread().isInterrupted() ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
-                    }
+                Files.walkFileTree(
+                        source, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+                            @Override
+                            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                                if (attributes.isRegularFile() && included.matches(file.getFileName())) {
+                                    found[0]++;
+                                    found[1] += attributes.size();
+                                }
+                                return Thread.currentThread().isInterrupted()
+                                        ? FileVisitResult.TERMINATE
+                                        : FileVisitResult.CONTINUE;
+                            }
 
-                    @Override
-                    public FileVisitResult visitFileFailed(Path file, IOException unreadable) {
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
+                            @Override
+                            public FileVisitResult visitFileFailed(Path file, IOException unreadable) {
+                                return FileVisitResult.CONTINUE;
+                            }
+                        });
             }
         } catch (IOException unreadable) {
             // The copy itself reports unreadable files; only the total remains unknown.
@@ -127,81 +132,95 @@ final class TreeCopy {
         Path absolute = source.toAbsolutePath().normalize();
         // As with cp, "photos/." means the contents of photos.
         Path base = source.endsWith(".") || absolute.getParent() == null ? absolute : absolute.getParent();
-        Files.walkFileTree(absolute, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
-            private String path(Path file) throws IOException {
-                String relative = base.relativize(file).toString();
-                // Java decodes invalid bytes as this character, so two files could end up with the same name.
-                if (relative.indexOf(REPLACEMENT_CHARACTER) >= 0) {
-                    throw new IOException("its name is not valid in the current locale (use LC_ALL=C.UTF-8 for UTF-8); rename it");
-                }
-                return target + relative.replace(file.getFileSystem().getSeparator(), "/");
-            }
+        Files.walkFileTree(
+                absolute, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+                    private String path(Path file) throws IOException {
+                        String relative = base.relativize(file).toString();
+                        // Java decodes invalid bytes as this character, so two files could end up with the same name.
+                        if (relative.indexOf(REPLACEMENT_CHARACTER) >= 0) {
+                            throw new IOException(
+                                    "its name is not valid in the current locale (use LC_ALL=C.UTF-8 for UTF-8); rename it");
+                        }
+                        return target + relative.replace(file.getFileSystem().getSeparator(), "/");
+                    }
 
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                if (directory.equals(base)) return FileVisitResult.CONTINUE;
-                try {
-                    if (!directory.equals(absolute)) EscapingSymlinks.reject(directory, absolute);
-                    createDirectory(path(directory), attributes(directory, attributes));
-                    return FileVisitResult.CONTINUE;
-                } catch (IOException failure) {
-                    report(directory, failure);
-                    return FileVisitResult.SKIP_SUBTREE;
-                }
-            }
+                    @Override
+                    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                        if (directory.equals(base)) return FileVisitResult.CONTINUE;
+                        try {
+                            if (!directory.equals(absolute)) EscapingSymlinks.reject(directory, absolute);
+                            createDirectory(path(directory), attributes(directory, attributes));
+                            return FileVisitResult.CONTINUE;
+                        } catch (IOException failure) {
+                            report(directory, failure);
+                            return FileVisitResult.SKIP_SUBTREE;
+                        }
+                    }
 
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (!included.matches(file.getFileName())) return FileVisitResult.CONTINUE;
-                if (!attributes.isRegularFile()) {
-                    report(file, new IOException("not a regular file but " + (attributes.isSymbolicLink() ? "a dangling symlink" : "a pipe, "
-                            + "socket or device")));
-                    return FileVisitResult.CONTINUE;
-                }
-                permits.acquireUninterruptibly();
-                threads.execute(() -> {
-                    try {
-                        if (!file.equals(absolute)) EscapingSymlinks.reject(file, absolute);
-                        copy(file, path(file), attributes, progress);
-                        progress.add(1, 0);
-                    } catch (IOException failure) {
-                        report(file, failure);
-                    } finally {
-                        permits.release();
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                        if (!included.matches(file.getFileName())) return FileVisitResult.CONTINUE;
+                        if (!attributes.isRegularFile()) {
+                            report(
+                                    file,
+                                    new IOException("not a regular file but "
+                                            + (attributes.isSymbolicLink()
+                                                    ? "a dangling symlink"
+                                                    : "a pipe, " + "socket or device")));
+                            return FileVisitResult.CONTINUE;
+                        }
+                        permits.acquireUninterruptibly();
+                        threads.execute(() -> {
+                            try {
+                                if (!file.equals(absolute)) EscapingSymlinks.reject(file, absolute);
+                                copy(file, path(file), attributes, progress);
+                                progress.add(1, 0);
+                            } catch (IOException failure) {
+                                report(file, failure);
+                            } finally {
+                                permits.release();
+                            }
+                        });
+                        return FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFileFailed(Path file, IOException unreadable) {
+                        report(file, unreadable);
+                        return FileVisitResult.CONTINUE;
                     }
                 });
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException unreadable) {
-                report(file, unreadable);
-                return FileVisitResult.CONTINUE;
-            }
-        });
     }
 
     private void createDirectory(String path, FuseAttributes attributes) throws IOException {
         if (filer.find(path).map(Entry::getIsDirectory).orElse(false)) return;
         int slash = path.lastIndexOf('/');
-        FuseAttributes all = attributes.toBuilder().setFileMode(attributes.getFileMode() | EntryMode.DIRECTORY).build();
+        FuseAttributes all = attributes.toBuilder()
+                .setFileMode(attributes.getFileMode() | EntryMode.DIRECTORY)
+                .build();
         filer.create(CreateEntryRequest.newBuilder()
                 .setDirectory(slash == 0 ? "/" : path.substring(0, slash))
-                .setEntry(Entry.newBuilder().setName(path.substring(slash + 1)).setIsDirectory(true).setAttributes(all))
+                .setEntry(Entry.newBuilder()
+                        .setName(path.substring(slash + 1))
+                        .setIsDirectory(true)
+                        .setAttributes(all))
                 .build());
     }
 
     private void copy(Path file, String path, BasicFileAttributes attributes, Progress progress) throws IOException {
         if (invocation.flags().isOn("check.size")) {
             Optional<Entry> existing = filer.find(path);
-            if (existing.isPresent() && !existing.get().getIsDirectory() && EntryContent.size(existing.get()) == attributes.size()) {
+            if (existing.isPresent()
+                    && !existing.get().getIsDirectory()
+                    && EntryContent.size(existing.get()) == attributes.size()) {
                 skipped.incrementAndGet();
                 progress.add(0, attributes.size());
                 return;
             }
         }
         String guess = URLConnection.guessContentTypeFromName(file.getFileName().toString());
-        FuseAttributes.Builder all = attributes(file, attributes).toBuilder().setTtlSec((int) placement.ttl().duration().toSeconds());
+        FuseAttributes.Builder all = attributes(file, attributes).toBuilder()
+                .setTtlSec((int) placement.ttl().duration().toSeconds());
         if (guess != null) all.setMime(guess);
         try (InputStream in = progress.reading(new BufferedInputStream(Files.newInputStream(file)))) {
             filer.data().store(path, in, Entry.newBuilder().setAttributes(all).build(), placement);

@@ -5,8 +5,8 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.client.FileContent;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.KelpException;
@@ -86,7 +86,8 @@ public final class DownloadCommand implements Command {
         String masters = flags.text(usesAlias ? "server" : "master");
         Path directory = LocalPath.of(flags.text("dir"));
         Files.createDirectories(directory);
-        try (KelpClient kelp = KelpClient.connect(ClusterFlags.options(invocation, tool, masters).withoutFollowing())) {
+        try (KelpClient kelp = KelpClient.connect(
+                ClusterFlags.options(invocation, tool, masters).withoutFollowing())) {
             Set<Path> written = new HashSet<>();
             boolean allSucceeded = true;
             for (String id : invocation.arguments()) {
@@ -104,11 +105,14 @@ public final class DownloadCommand implements Command {
     private static void fetch(Invocation invocation, KelpClient kelp, String text, Path directory, Set<Path> written)
             throws IOException {
         FileId id = FileId.parse(text);
-        try (FileContent content = kelp.get(id).orElseThrow(() -> new KelpException(
-                "file not found; it was deleted or has expired, or the id does not exactly match the one" + " it was stored under"))) {
+        try (FileContent content = kelp.get(id)
+                .orElseThrow(() -> new KelpException(
+                        "file not found; it was deleted or has expired, or the id does not exactly match the one"
+                                + " it was stored under"))) {
             Path target = target(directory, id, content.info().name(), written);
             long total = content.bytes().orElse(0);
-            try (Progress progress = invocation.progress("downloading " + id, "").withTotal(0, total)) {
+            try (Progress progress =
+                    invocation.progress("downloading " + id, "").withTotal(0, total)) {
                 DownloadedFile.write(content, target, progress::reached);
             }
         }

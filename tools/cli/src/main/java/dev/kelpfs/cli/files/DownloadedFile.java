@@ -27,7 +27,10 @@ final class DownloadedFile {
      */
     static Optional<String> safeName(String stored) {
         String base = stored.substring(Math.max(stored.lastIndexOf('/'), stored.lastIndexOf('\\')) + 1);
-        boolean bad = base.isBlank() || base.equals(".") || base.equals("..") || base.length() > MAX_NAME_CHARS
+        boolean bad = base.isBlank()
+                || base.equals(".")
+                || base.equals("..")
+                || base.length() > MAX_NAME_CHARS
                 || base.chars().anyMatch(Character::isISOControl);
         return bad ? Optional.empty() : Optional.of(base);
     }
@@ -47,7 +50,8 @@ final class DownloadedFile {
                 throw new IOException("expected " + content.bytes().getAsLong() + " bytes, got " + bytes);
             }
             if (content.info().modified().isPresent()) {
-                Files.setLastModifiedTime(partial, FileTime.from(content.info().modified().get()));
+                Files.setLastModifiedTime(
+                        partial, FileTime.from(content.info().modified().get()));
             }
             Files.move(partial, target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } finally {

@@ -31,7 +31,9 @@ final class FileSelection {
         }
         try (Stream<Path> paths = Files.walk(directory)) {
             return paths.filter(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
-                    .filter(file -> namePattern.matches(file.getFileName())).sorted().toList();
+                    .filter(file -> namePattern.matches(file.getFileName()))
+                    .sorted()
+                    .toList();
         }
     }
 }

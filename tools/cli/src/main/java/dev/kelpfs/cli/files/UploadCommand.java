@@ -6,8 +6,8 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.EscapingSymlinks;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
@@ -102,10 +102,13 @@ public final class UploadCommand implements Command {
         FlagValues flags = invocation.flags();
         String directory = flags.text("dir");
         List<String> fileArguments = invocation.arguments();
-        if (directory.isEmpty() == fileArguments.isEmpty()) throw new InvalidArgumentsException("specify either files to upload or -dir");
+        if (directory.isEmpty() == fileArguments.isEmpty())
+            throw new InvalidArgumentsException("specify either files to upload or -dir");
         Placement placement = ClusterFlags.placement(invocation)
-                .withTtl(ClusterFlags.ttl(flags.text("ttl"))).inDataCenter(flags.text("dataCenter"));
-        List<Path> found = directory.isEmpty() ? List.of() : FileSelection.below(LocalPath.of(directory), flags.text("include"));
+                .withTtl(ClusterFlags.ttl(flags.text("ttl")))
+                .inDataCenter(flags.text("dataCenter"));
+        List<Path> found =
+                directory.isEmpty() ? List.of() : FileSelection.below(LocalPath.of(directory), flags.text("include"));
         try (KelpClient kelp = KelpClient.connect(options(invocation, tool))) {
             // Report a bad address once rather than for every file.
             kelp.settings();
@@ -114,14 +117,16 @@ public final class UploadCommand implements Command {
         }
     }
 
-    private static ClientOptions options(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static ClientOptions options(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         long megabytes = flags.integer("maxMB");
         if (megabytes > MAX_MEGABYTES) {
             throw new InvalidArgumentsException("-maxMB must be at most " + MAX_MEGABYTES + ", got " + megabytes);
         }
         ClientOptions options = ClusterFlags.options(invocation, tool, flags.text("master"))
-                .withoutFollowing().withChunksOf((int) (Math.max(0, megabytes) * MIB));
+                .withoutFollowing()
+                .withChunksOf((int) (Math.max(0, megabytes) * MIB));
         return flags.isOn("usePublicUrl") ? options.withPublicUrls() : options;
     }
 
@@ -131,7 +136,10 @@ public final class UploadCommand implements Command {
         boolean list(List<String> names) throws IOException {
             Assignment assignment = kelp.assign(placement, names.size());
             List<UploadResult> results = new ArrayList<>();
-            try (Progress progress = progress(names.stream().filter(name -> !name.equals(STDIN)).map(Path::of).toList())) {
+            try (Progress progress = progress(names.stream()
+                    .filter(name -> !name.equals(STDIN))
+                    .map(Path::of)
+                    .toList())) {
                 for (int i = 0; i < names.size(); i++) results.add(uploadOne(names.get(i), assignment.at(i), progress));
             }
             print(results);
@@ -143,7 +151,8 @@ public final class UploadCommand implements Command {
             boolean allSucceeded = true;
             try (Progress progress = progress(files)) {
                 for (Path file : files) {
-                    UploadResult result = Files.isRegularFile(file) ? uploadRegularFile(file, directory, progress) : rejected(file);
+                    UploadResult result =
+                            Files.isRegularFile(file) ? uploadRegularFile(file, directory, progress) : rejected(file);
                     print(List.of(result));
                     allSucceeded &= result.isStored();
                 }
@@ -162,8 +171,13 @@ public final class UploadCommand implements Command {
 
         /** Reports a directory entry that is not a regular file. */
         private UploadResult rejected(Path other) {
-            return rejected(other, Files.isDirectory(other) ? "symlink to a directory; upload it separately with -dir"
-                    : Files.exists(other) ? "not a regular file but a pipe, socket or device" : "dangling symlink");
+            return rejected(
+                    other,
+                    Files.isDirectory(other)
+                            ? "symlink to a directory; upload it separately with -dir"
+                            : Files.exists(other)
+                                    ? "not a regular file but a pipe, socket or device"
+                                    : "dangling symlink");
         }
 
         private UploadResult rejected(Path other, String reason) {
@@ -175,8 +189,10 @@ public final class UploadCommand implements Command {
             Path path = Path.of(name);
             String displayName = name.equals(STDIN) ? "" : String.valueOf(path.getFileName());
             try {
-                NewFile file = name.equals(STDIN) ? NewFile.of(invocation.context().in()) : NewFile.of(path);
-                UploadResult result = stored(name, displayName, assignment, file.watchedBy(bytes -> progress.add(0, bytes)));
+                NewFile file =
+                        name.equals(STDIN) ? NewFile.of(invocation.context().in()) : NewFile.of(path);
+                UploadResult result =
+                        stored(name, displayName, assignment, file.watchedBy(bytes -> progress.add(0, bytes)));
                 progress.add(1, 0);
                 return result;
             } catch (KelpException failed) {
@@ -185,7 +201,8 @@ public final class UploadCommand implements Command {
             }
         }
 
-        private UploadResult stored(String name, String displayName, Assignment assignment, NewFile file) throws KelpException {
+        private UploadResult stored(String name, String displayName, Assignment assignment, NewFile file)
+                throws KelpException {
             try {
                 StoredFile stored = kelp.upload(assignment, file);
                 return UploadResult.stored(displayName, stored.url(), assignment.path(), stored.bytes());
@@ -194,7 +211,8 @@ public final class UploadCommand implements Command {
                 if (rejected || name.equals(STDIN)) throw failed;
                 StoredFile retried = kelp.put(file, placement);
                 if (failed.httpStatus().isPresent()) discard(assignment);
-                return UploadResult.stored(displayName, retried.url(), retried.id().toString(), retried.bytes());
+                return UploadResult.stored(
+                        displayName, retried.url(), retried.id().toString(), retried.bytes());
             }
         }
 
@@ -209,7 +227,8 @@ public final class UploadCommand implements Command {
 
         private Progress progress(List<Path> files) {
             long total = 0;
-            for (Path file : files) total += Files.isRegularFile(file) ? file.toFile().length() : 0;
+            for (Path file : files)
+                total += Files.isRegularFile(file) ? file.toFile().length() : 0;
             return invocation.progress("uploading", "files").withTotal(files.size(), total);
         }
 

@@ -27,7 +27,11 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private boolean filesFailed;
 
     LineAppender(
-            LineFormat format, PrintStream err, Optional<LogFiles> files, boolean allToStderr, Severity stderrThreshold) {
+            LineFormat format,
+            PrintStream err,
+            Optional<LogFiles> files,
+            boolean allToStderr,
+            Severity stderrThreshold) {
         this.format = format;
         this.err = err;
         this.files = files;

@@ -17,7 +17,8 @@ import java.time.format.DateTimeFormatter;
  */
 final class LineFormat {
     private static final DateTimeFormatter PLAIN_TIME = DateTimeFormatter.ofPattern("MMdd HH:mm:ss.SSSSSS");
-    private static final DateTimeFormatter JSON_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.nnnnnnnnn'Z'");
+    private static final DateTimeFormatter JSON_TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.nnnnnnnnn'Z'");
 
     private final boolean json;
     private final boolean stacks;
@@ -45,13 +46,19 @@ final class LineFormat {
     }
 
     private static String jsonLine(ILoggingEvent event, String file, int line, String text) {
-        return new JsonObject().put("ts", JSON_TIME.format(event.getInstant().atOffset(ZoneOffset.UTC)))
-                .put("level", Severity.of(event).toString()).put("file", file).put("line", line).put("msg", text) + "\n";
+        return new JsonObject()
+                        .put("ts", JSON_TIME.format(event.getInstant().atOffset(ZoneOffset.UTC)))
+                        .put("level", Severity.of(event).toString())
+                        .put("file", file)
+                        .put("line", line)
+                        .put("msg", text)
+                + "\n";
     }
 
     private String exceptionText(IThrowableProxy thrown) {
         if (thrown == null) return "";
-        if (stacks || isBug(thrown)) return "\n" + ThrowableProxyUtil.asString(thrown).stripTrailing();
+        if (stacks || isBug(thrown))
+            return "\n" + ThrowableProxyUtil.asString(thrown).stripTrailing();
         StringBuilder chain = new StringBuilder();
         for (IThrowableProxy at = thrown; at != null; at = at.getCause()) {
             chain.append(": ").append(at.getMessage() == null ? at.getClassName() : at.getMessage());

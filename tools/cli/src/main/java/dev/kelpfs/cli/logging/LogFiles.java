@@ -79,9 +79,10 @@ final class LogFiles {
         Path file = nextFile(severity, series + STAMP.format(now.atZone(zone)) + "." + writer.pid());
         OutputStream out = Files.newOutputStream(file);
         byte[] header = ("Log file created at: " + CREATED.format(now.atZone(zone)) + "\n"
-                + "Running on machine: " + writer.host() + "\n"
-                + "Binary: " + PROGRAM + ", Java " + Runtime.version() + "\n"
-                + "Log line format: Lmmdd hh:mm:ss.uuuuuu file:line text\n").getBytes(StandardCharsets.UTF_8);
+                        + "Running on machine: " + writer.host() + "\n"
+                        + "Binary: " + PROGRAM + ", Java " + Runtime.version() + "\n"
+                        + "Log line format: Lmmdd hh:mm:ss.uuuuuu file:line text\n")
+                .getBytes(StandardCharsets.UTF_8);
         out.write(header);
         link(PROGRAM + "." + severity, file);
         dropOldest(series);
@@ -113,7 +114,9 @@ final class LogFiles {
     private void dropOldest(String series) throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.list(directory)) {
-            files = all.filter(file -> file.getFileName().toString().startsWith(series)).sorted().toList();
+            files = all.filter(file -> file.getFileName().toString().startsWith(series))
+                    .sorted()
+                    .toList();
         }
         for (Path file : files.subList(0, Math.max(0, files.size() - rotation.maxFiles()))) Files.deleteIfExists(file);
     }

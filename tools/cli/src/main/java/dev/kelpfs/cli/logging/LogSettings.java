@@ -19,8 +19,15 @@ import java.util.Optional;
  * @param maxFileAge age at which a file is rotated
  */
 public record LogSettings(
-        int verbosity, ModuleVerbosity modules, boolean json, Optional<Path> directory, boolean alsoToStderr,
-        Severity stderrThreshold, long maxFileBytes, int maxFiles, Duration maxFileAge) {
+        int verbosity,
+        ModuleVerbosity modules,
+        boolean json,
+        Optional<Path> directory,
+        boolean alsoToStderr,
+        Severity stderrThreshold,
+        long maxFileBytes,
+        int maxFiles,
+        Duration maxFileAge) {
     /** Verbosity that suppresses informational messages. */
     static final int WARNINGS_ONLY = -1;
 

@@ -59,7 +59,8 @@ public final class Logging {
         // Netty warns if it finds no MAC address, which it does not need. On a machine without a network card, that
         // would be the first line of every command.
         for (String packagePrefix : libraries ? List.<String>of() : List.of("", "io.grpc.netty.shaded.")) {
-            context.getLogger(packagePrefix + "io.netty.util.internal.MacAddressUtil").setLevel(Level.ERROR);
+            context.getLogger(packagePrefix + "io.netty.util.internal.MacAddressUtil")
+                    .setLevel(Level.ERROR);
         }
         context.getLogger(KELP_LOGGER).setLevel(levelOf(settings.verbosity()));
         if (!settings.modules().isEmpty()) context.addTurboFilter(new ModuleFilter(settings.modules()));
@@ -74,7 +75,9 @@ public final class Logging {
 
     private static LogFiles files(Path directory, LogSettings settings, ZoneId zone) {
         LogFiles.Writer writer = new LogFiles.Writer(
-                hostName(), System.getProperty("user.name", "unknown"), ProcessHandle.current().pid());
+                hostName(),
+                System.getProperty("user.name", "unknown"),
+                ProcessHandle.current().pid());
         LogFiles.Rotation rotation =
                 new LogFiles.Rotation(settings.maxFileBytes(), settings.maxFileAge(), settings.maxFiles());
         return new LogFiles(directory, writer, rotation, zone);
@@ -98,8 +101,12 @@ public final class Logging {
 
         @Override
         public FilterReply decide(
-                @Nullable Marker marker, Logger logger, Level level, @Nullable String format,
-                Object @Nullable [] parameters, @Nullable Throwable thrown) {
+                @Nullable Marker marker,
+                Logger logger,
+                Level level,
+                @Nullable String format,
+                Object @Nullable [] parameters,
+                @Nullable Throwable thrown) {
             OptionalInt verbosity = modules.of(logger.getName());
             if (verbosity.isEmpty()) return FilterReply.NEUTRAL;
             boolean enabled = level.isGreaterOrEqual(levelOf(verbosity.getAsInt()));

@@ -26,7 +26,8 @@ record ModuleVerbosity(List<Rule> rules) {
             if (item.isBlank()) continue;
             int equals = item.indexOf('=');
             if (equals < 1 || !item.substring(equals + 1).matches("[0-4]")) {
-                throw new IllegalArgumentException("-vmodule items must look like Topology=2, with a level from 0 to 4, got \"" + item + "\"");
+                throw new IllegalArgumentException(
+                        "-vmodule items must look like Topology=2, with a level from 0 to 4, got \"" + item + "\"");
             }
             rules.add(new Rule(glob(item.substring(0, equals)), item.charAt(equals + 1) - '0'));
         }

@@ -34,7 +34,8 @@ public enum Severity {
             boolean named = severity.name().equals(text.toUpperCase(Locale.ROOT));
             if (named || Integer.toString(severity.ordinal()).equals(text)) return severity;
         }
-        throw new IllegalArgumentException("-stderrthreshold must be INFO, WARNING, ERROR or FATAL, got \"" + text + "\"");
+        throw new IllegalArgumentException(
+                "-stderrthreshold must be INFO, WARNING, ERROR or FATAL, got \"" + text + "\"");
     }
 
     char letter() {

@@ -4,8 +4,8 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import java.io.File;
@@ -23,12 +23,32 @@ import java.util.Set;
  * boot.
  */
 public final class FuseCommand implements Command {
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("o", "", "comma-separated weed mount flags: filer=…,filer.path=…")));
+    private static final FlagTable FLAGS =
+            FlagTable.of(List.of(Flag.text("o", "", "comma-separated weed mount flags: filer=…,filer.path=…")));
     /** Options that mount(8) adds, or that are always in effect. */
     private static final Set<String> IGNORED_OPTIONS = Set.of(
-            "rw", "dev", "nodev", "suid", "nosuid", "exec", "noexec", "auto", "noauto", "user", "nouser", "users", "_netdev", "nofail",
-            "defaults", "async", "atime", "noatime", "relatime", "allow_other", "default_permissions");
+            "rw",
+            "dev",
+            "nodev",
+            "suid",
+            "nosuid",
+            "exec",
+            "noexec",
+            "auto",
+            "noauto",
+            "user",
+            "nouser",
+            "users",
+            "_netdev",
+            "nofail",
+            "defaults",
+            "async",
+            "atime",
+            "noatime",
+            "relatime",
+            "allow_other",
+            "default_permissions");
+
     private static final String MOUNTED = " is mounted at ";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -80,7 +100,8 @@ public final class FuseCommand implements Command {
             arguments.remove(at);
         }
         if (arguments.isEmpty()) {
-            throw new InvalidArgumentsException("missing mount point; for example: weed fuse /mnt/kelp -o filer=localhost:8888");
+            throw new InvalidArgumentsException(
+                    "missing mount point; for example: weed fuse /mnt/kelp -o filer=localhost:8888");
         }
         List<String> command = new ArrayList<>(launchCommand());
         command.addAll(List.of("mount", "-dir=" + arguments.getLast()));
@@ -88,9 +109,16 @@ public final class FuseCommand implements Command {
         // Run in a new session, so that the mount outlives the terminal.
         command.addFirst("setsid");
         Path log = Files.createDirectories(MountCommand.cache(invocation.context()))
-                .resolve("mount" + Path.of(arguments.getLast()).toAbsolutePath().toString().replace('/', '-') + ".log");
-        Process mount = new ProcessBuilder(command).redirectInput(new File("/dev/null")).redirectErrorStream(true)
-                .redirectOutput(log.toFile()).start();
+                .resolve("mount"
+                        + Path.of(arguments.getLast())
+                                .toAbsolutePath()
+                                .toString()
+                                .replace('/', '-') + ".log");
+        Process mount = new ProcessBuilder(command)
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try {
             while (!Files.readString(log).contains(MOUNTED)) {
                 if (mount.isAlive()) {
@@ -110,7 +138,8 @@ public final class FuseCommand implements Command {
     /** Returns the command that launched this process. */
     private static List<String> launchCommand() throws IOException {
         // Read /proc, because Java reports the arguments only if they are short.
-        List<String> words = List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
+        List<String> words =
+                List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
         int name = words.indexOf("fuse");
         if (name < 1) throw new IOException("cannot determine how this process was launched; use weed mount");
         return words.subList(0, name);

@@ -6,8 +6,8 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
@@ -65,16 +65,25 @@ public final class MountCommand implements Command {
         FlagValues flags = invocation.flags();
         ProcessContext context = invocation.context();
         // Read /proc, because Java reports the arguments only if they are short.
-        List<String> command = List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
+        List<String> command =
+                List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
         Restart restart = Restart.of(command, context.environment());
         // Accessing a directory that this process is about to serve would deadlock.
-        Path directory = restart.hasConnection() ? LocalPath.of(flags.text("dir")).toAbsolutePath().normalize() : directory(flags);
+        Path directory = restart.hasConnection()
+                ? LocalPath.of(flags.text("dir")).toAbsolutePath().normalize()
+                : directory(flags);
         MountOptions options = MountFlags.options(flags, directory, cache(context));
         try (FilerClient filer = connect(invocation, tool);
-                Mount mount = Mount.open(filer, options, context.disk().get(), context.clock(), context.ticker(), context.random().get(),
+                Mount mount = Mount.open(
+                        filer,
+                        options,
+                        context.disk().get(),
+                        context.clock(),
+                        context.ticker(),
+                        context.random().get(),
                         restart)) {
             tool.printMessage(options.source() + " is mounted at " + options.directory());
-            context.signals().install(() -> { });
+            context.signals().install(() -> {});
             Thread.ofVirtual().start(() -> {
                 try {
                     mount.awaitUnmounted();
@@ -93,7 +102,9 @@ public final class MountCommand implements Command {
 
     /** Returns the directory for mounts' local state. */
     static Path cache(ProcessContext context) {
-        return context.home().map(home -> home.resolve(".cache/kelp")).orElse(context.temporaryDirectory().resolve("kelp"));
+        return context.home()
+                .map(home -> home.resolve(".cache/kelp"))
+                .orElse(context.temporaryDirectory().resolve("kelp"));
     }
 
     private static Path directory(FlagValues flags) throws IOException, InvalidArgumentsException {
@@ -101,15 +112,20 @@ public final class MountCommand implements Command {
         Mount.freeDeadMount(directory.toString());
         if (flags.isOn("dirAutoCreate")) Files.createDirectories(directory);
         if (Files.isDirectory(directory)) return directory;
-        throw new InvalidArgumentsException("-dir: " + directory + " is not a directory; create it, or add -dirAutoCreate");
+        throw new InvalidArgumentsException(
+                "-dir: " + directory + " is not a directory; create it, or add -dirAutoCreate");
     }
 
-    private static FilerClient connect(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static FilerClient connect(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         try {
             List<ServerAddress> filers = ServerAddress.parseList(flags.text("filer"));
-            return FilerClient.connect(FilerClientOptions.of(filers).withRetryTimeout(MountFlags.retryTimeout(flags))
-                    .withChunkMemory(DATA_BYTES).withAccess(MountFlags.access(flags)).withTls(ClusterAccess.tls(invocation, tool::printMessage)));
+            return FilerClient.connect(FilerClientOptions.of(filers)
+                    .withRetryTimeout(MountFlags.retryTimeout(flags))
+                    .withChunkMemory(DATA_BYTES)
+                    .withAccess(MountFlags.access(flags))
+                    .withTls(ClusterAccess.tls(invocation, tool::printMessage)));
         } catch (IllegalArgumentException invalid) {
             throw new InvalidArgumentsException("-filer: " + invalid.getMessage());
         } catch (ConfigurationException invalid) {

@@ -11,15 +11,30 @@ import java.util.Map;
 final class ArchiveNames {
     /** Extensions for the most common MIME types, used for files whose name has none. */
     private static final Map<String, String> EXTENSIONS = Map.ofEntries(
-            Map.entry("image/jpeg", ".jpg"), Map.entry("image/png", ".png"), Map.entry("image/gif", ".gif"),
-            Map.entry("image/webp", ".webp"), Map.entry("image/svg+xml", ".svg"), Map.entry("image/tiff", ".tiff"),
-            Map.entry("image/bmp", ".bmp"), Map.entry("video/mp4", ".mp4"), Map.entry("video/webm", ".webm"),
-            Map.entry("audio/mpeg", ".mp3"), Map.entry("audio/ogg", ".ogg"), Map.entry("text/plain", ".txt"),
-            Map.entry("text/html", ".html"), Map.entry("text/css", ".css"), Map.entry("text/csv", ".csv"),
-            Map.entry("text/javascript", ".js"), Map.entry("application/javascript", ".js"),
-            Map.entry("application/json", ".json"), Map.entry("application/xml", ".xml"), Map.entry("text/xml", ".xml"),
-            Map.entry("application/pdf", ".pdf"), Map.entry("application/zip", ".zip"),
-            Map.entry("application/gzip", ".gz"), Map.entry("application/x-tar", ".tar"));
+            Map.entry("image/jpeg", ".jpg"),
+            Map.entry("image/png", ".png"),
+            Map.entry("image/gif", ".gif"),
+            Map.entry("image/webp", ".webp"),
+            Map.entry("image/svg+xml", ".svg"),
+            Map.entry("image/tiff", ".tiff"),
+            Map.entry("image/bmp", ".bmp"),
+            Map.entry("video/mp4", ".mp4"),
+            Map.entry("video/webm", ".webm"),
+            Map.entry("audio/mpeg", ".mp3"),
+            Map.entry("audio/ogg", ".ogg"),
+            Map.entry("text/plain", ".txt"),
+            Map.entry("text/html", ".html"),
+            Map.entry("text/css", ".css"),
+            Map.entry("text/csv", ".csv"),
+            Map.entry("text/javascript", ".js"),
+            Map.entry("application/javascript", ".js"),
+            Map.entry("application/json", ".json"),
+            Map.entry("application/xml", ".xml"),
+            Map.entry("text/xml", ".xml"),
+            Map.entry("application/pdf", ".pdf"),
+            Map.entry("application/zip", ".zip"),
+            Map.entry("application/gzip", ".gz"),
+            Map.entry("application/x-tar", ".tar"));
 
     private ArchiveNames() {}
 

@@ -5,9 +5,9 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
@@ -97,9 +97,13 @@ public final class BackupCommand implements Command {
         Path directory = LocalPath.of(invocation.flags().text("dir"));
         Disk disk = invocation.context().disk().get();
         if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
-        ClientOptions cluster = ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
+        ClientOptions cluster =
+                ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         StoreEnvironment environment = new StoreEnvironment(
-                disk, invocation.context().clock(), invocation.context().ticker(), invocation.context().random().get());
+                disk,
+                invocation.context().clock(),
+                invocation.context().ticker(),
+                invocation.context().random().get());
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, cluster.tls());
@@ -118,24 +122,32 @@ public final class BackupCommand implements Command {
         }
     }
 
-    private static VolumeBackup.Result update(Invocation invocation, VolumeBackup backup, VolumeId id, ServerAddress holder)
-            throws IOException {
+    private static VolumeBackup.Result update(
+            Invocation invocation, VolumeBackup backup, VolumeId id, ServerAddress holder) throws IOException {
         try (Progress progress = invocation.progress("copying volume " + id, "")) {
-            return backup.update(id, holder, (bytes, all) -> progress.withTotal(0, all).reached(bytes));
+            return backup.update(
+                    id, holder, (bytes, all) -> progress.withTotal(0, all).reached(bytes));
         }
     }
 
     /** Returns the servers that hold the volume, according to the first master that knows it. */
-    private static List<ServerAddress> locate(List<ServerAddress> masters, VolumeId id, String collection, RpcChannels channels)
-            throws IOException {
-        LookupVolumeRequest request =
-                LookupVolumeRequest.newBuilder().addVolumeOrFileIds(id.toString()).setCollection(collection).build();
+    private static List<ServerAddress> locate(
+            List<ServerAddress> masters, VolumeId id, String collection, RpcChannels channels) throws IOException {
+        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
+                .addVolumeOrFileIds(id.toString())
+                .setCollection(collection)
+                .build();
         String problem = "";
         for (ServerAddress master : masters) {
             try {
                 LookupVolumeResponse.VolumeIdLocation found = SeaweedGrpc.newBlockingStub(channels.to(master))
-                        .withDeadlineAfter(LOOKUP_SECONDS, TimeUnit.SECONDS).lookupVolume(request).getVolumeIdLocations(0);
-                if (found.getLocationsCount() > 0) return found.getLocationsList().stream().map(BackupCommand::address).toList();
+                        .withDeadlineAfter(LOOKUP_SECONDS, TimeUnit.SECONDS)
+                        .lookupVolume(request)
+                        .getVolumeIdLocations(0);
+                if (found.getLocationsCount() > 0)
+                    return found.getLocationsList().stream()
+                            .map(BackupCommand::address)
+                            .toList();
                 problem = found.getError().isEmpty() ? "no server has it" : found.getError();
             } catch (StatusRuntimeException failed) {
                 problem = master + " did not respond: " + GrpcStatusText.of(failed.getStatus());
@@ -150,14 +162,17 @@ public final class BackupCommand implements Command {
 
     private static String report(VolumeBackup.Result result, OutputFormat form) {
         return switch (form) {
-            case TEXT -> result.location().dat() + ": " + result.files() + " files, " + result.datBytes() + " bytes, " + result.copiedBytes() + " bytes copied" + (result.complete() ? "" : " (incremental)");
-            case JSON -> JsonObject.of(json -> {
-                json.put("dat", result.location().dat().toString());
-                json.put("files", result.files());
-                json.put("datBytes", result.datBytes());
-                json.put("copiedBytes", result.copiedBytes());
-                json.put("complete", result.complete());
-            });
+            case TEXT ->
+                result.location().dat() + ": " + result.files() + " files, " + result.datBytes() + " bytes, "
+                        + result.copiedBytes() + " bytes copied" + (result.complete() ? "" : " (incremental)");
+            case JSON ->
+                JsonObject.of(json -> {
+                    json.put("dat", result.location().dat().toString());
+                    json.put("files", result.files());
+                    json.put("datBytes", result.datBytes());
+                    json.put("copiedBytes", result.copiedBytes());
+                    json.put("complete", result.complete());
+                });
         };
     }
 }

@@ -4,9 +4,9 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -20,8 +20,8 @@ import dev.kelpfs.storage.vacuum.CompactResult;
 import dev.kelpfs.storage.vacuum.Vacuum;
 import dev.kelpfs.storage.volume.ReadOnlyCause;
 import dev.kelpfs.storage.volume.Volume;
-import dev.kelpfs.storage.volume.VolumeStats;
 import dev.kelpfs.storage.volume.VolumeOpener;
+import dev.kelpfs.storage.volume.VolumeStats;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +37,21 @@ public final class CompactCommand implements Command {
     private static final long MAX_PREALLOCATE_MIB = 1L << 24;
     private static final Set<String> METHODS = Set.of("data", "index");
 
-    private static final FlagTable FLAGS = FlagTable.of(Stream.concat(VolumeFileFlags.ONE.stream(), Stream.of(
-            Flag.text("method", "data", "data or index; both find live records through the index and verify them in the data file"),
-            Flag.integer("preallocateMB", 0, "space to preallocate for the new data file, in MiB"),
-            Flag.toggle("dropUnreadable", false, "drop unreadable live records instead of aborting; their data is lost"),
-            Flag.toggle("commit", false, "replace the old files with the new ones"),
-            OutputFormat.FLAG)).toList());
+    private static final FlagTable FLAGS = FlagTable.of(Stream.concat(
+                    VolumeFileFlags.ONE.stream(),
+                    Stream.of(
+                            Flag.text(
+                                    "method",
+                                    "data",
+                                    "data or index; both find live records through the index and verify them in the data file"),
+                            Flag.integer("preallocateMB", 0, "space to preallocate for the new data file, in MiB"),
+                            Flag.toggle(
+                                    "dropUnreadable",
+                                    false,
+                                    "drop unreadable live records instead of aborting; their data is lost"),
+                            Flag.toggle("commit", false, "replace the old files with the new ones"),
+                            OutputFormat.FLAG))
+            .toList());
 
     @Override
     public String name() {
@@ -96,7 +105,8 @@ public final class CompactCommand implements Command {
         VolumeFiles files = VolumeFileFlags.one(invocation);
         try (OfflineDirectory locked = OfflineDirectory.lock(invocation.context(), files.dataDirectory())) {
             Volume volume = VolumeOpener.open(locked.context(), files)
-                    .orElseThrow(() -> new IOException(files.dat() + " was an incomplete copy and has been removed; copy it again"));
+                    .orElseThrow(() -> new IOException(
+                            files.dat() + " was an incomplete copy and has been removed; copy it again"));
             try {
                 return compact(invocation, tool, volume, options, form);
             } finally {
@@ -107,23 +117,29 @@ public final class CompactCommand implements Command {
 
     private static CompactOptions options(Invocation invocation) throws InvalidArgumentsException {
         String method = invocation.flags().text("method");
-        if (!METHODS.contains(method)) throw new InvalidArgumentsException("-method must be data or index, got \"" + method + "\"");
+        if (!METHODS.contains(method))
+            throw new InvalidArgumentsException("-method must be data or index, got \"" + method + "\"");
         long preallocateMib = invocation.flags().integer("preallocateMB");
         if (preallocateMib < 0 || preallocateMib > MAX_PREALLOCATE_MIB) {
-            throw new InvalidArgumentsException("-preallocateMB must be between 0 and " + MAX_PREALLOCATE_MIB + ", got " + preallocateMib);
+            throw new InvalidArgumentsException(
+                    "-preallocateMB must be between 0 and " + MAX_PREALLOCATE_MIB + ", got " + preallocateMib);
         }
-        CompactOptions options = CompactOptions.DEFAULT.preallocating(preallocateMib << MIB_SHIFT).includingMarkedReadOnly();
+        CompactOptions options = CompactOptions.DEFAULT
+                .preallocating(preallocateMib << MIB_SHIFT)
+                .includingMarkedReadOnly();
         return invocation.flags().isOn("dropUnreadable") ? options.droppingUnreadable() : options;
     }
 
     private static boolean compact(
-            Invocation invocation, ToolRun tool, Volume volume, CompactOptions options, OutputFormat form) throws IOException {
+            Invocation invocation, ToolRun tool, Volume volume, CompactOptions options, OutputFormat form)
+            throws IOException {
         Vacuum vacuum = new Vacuum(invocation.context().ticker(), Sleeper.sleeping());
         VolumeStats before = volume.numbers();
         List<String> dropped = new ArrayList<>();
         CompactResult result;
         long live = Math.round(before.datBytes() * Math.clamp(1 - before.garbageRatio(), 0.0, 1.0));
-        try (Progress progress = invocation.progress("compacting " + volume.files().name(), "").withTotal(0, live)) {
+        try (Progress progress =
+                invocation.progress("compacting " + volume.files().name(), "").withTotal(0, live)) {
             result = vacuum.compact(volume, options, new CompactObserver() {
                 @Override
                 public void processed(long sourceBytes) {
@@ -144,11 +160,13 @@ public final class CompactCommand implements Command {
         if (commit) {
             CommitResult outcome = vacuum.commit(volume);
             if (!(outcome instanceof CommitResult.Committed)) {
-                tool.printMessage("failed to commit the compacted files of " + volume + "; the old files remain in use: " + failureReason(outcome));
+                tool.printMessage("failed to commit the compacted files of " + volume
+                        + "; the old files remain in use: " + failureReason(outcome));
                 return false;
             }
         }
-        if (!commit && !vacuum.leave(volume)) throw new IOException("the compacted files of " + volume + " are missing");
+        if (!commit && !vacuum.leave(volume))
+            throw new IOException("the compacted files of " + volume + " are missing");
         dropped.forEach(detail -> tool.printMessage("dropped: " + detail));
         invocation.context().out().println(report(volume, before, compacted, dropped, commit, form));
         return true;
@@ -157,11 +175,15 @@ public final class CompactCommand implements Command {
     private static String failureReason(Volume volume, CompactResult result) {
         return switch (result) {
             case CompactResult.Compacted _ -> throw new IllegalArgumentException("compaction succeeded");
-            case CompactResult.Rejected(var reason) -> volume.readOnly().has(ReadOnlyCause.CORRUPT)
-                    ? reason + "; run weed fix to rebuild the index, or pass -dropUnreadable to skip unreadable" + " records"
-                    : reason;
+            case CompactResult.Rejected(var reason) ->
+                volume.readOnly().has(ReadOnlyCause.CORRUPT)
+                        ? reason + "; run weed fix to rebuild the index, or pass -dropUnreadable to skip unreadable"
+                                + " records"
+                        : reason;
             case CompactResult.NoSpace(var detail) -> detail;
-            case CompactResult.Unreadable(var _, var detail) -> detail + ". Nothing was changed; restore the volume from another replica, or pass -dropUnreadable to" + " skip such records";
+            case CompactResult.Unreadable(var _, var detail) ->
+                detail + ". Nothing was changed; restore the volume from another replica, or pass -dropUnreadable to"
+                        + " skip such records";
             case CompactResult.AlreadyRunning _, CompactResult.Cancelled _, CompactResult.Unmounted _ ->
                 "compaction was aborted by another process; nothing was changed";
         };
@@ -180,25 +202,36 @@ public final class CompactCommand implements Command {
     }
 
     private static String report(
-            Volume volume, VolumeStats before, CompactResult.Compacted compacted, List<String> dropped, boolean committed,
+            Volume volume,
+            VolumeStats before,
+            CompactResult.Compacted compacted,
+            List<String> dropped,
+            boolean committed,
             OutputFormat form) {
         VolumeFiles files = volume.files();
         return switch (form) {
-            case TEXT -> files.name() + ": " + compacted.copied() + " files copied, " + compacted.expired() + " expired and " + compacted.dropped() + " unreadable files dropped; " + before.datBytes() + " -> " + compacted.datBytes() + " bytes\n" + (committed
-                            ? files.name() + ": the compacted files are committed"
-                            : files.name() + ": the compacted files are " + files.compactedDat() + " and " + files.compactedIdx() + "; the old files remain in use until you run with -commit");
-            case JSON -> JsonObject.of(json -> {
-                json.put("volume", files.name().id().value());
-                json.put("collection", files.name().collection().text());
-                json.put("copied", compacted.copied());
-                json.put("expired", compacted.expired());
-                json.put("dropped", dropped);
-                json.put("datBytesBefore", before.datBytes());
-                json.put("datBytesAfter", compacted.datBytes());
-                json.put("committed", committed);
-                json.put("dat", (committed ? files.dat() : files.compactedDat()).toString());
-                json.put("idx", (committed ? files.idx() : files.compactedIdx()).toString());
-            });
+            case TEXT ->
+                files.name() + ": " + compacted.copied() + " files copied, " + compacted.expired() + " expired and "
+                        + compacted.dropped() + " unreadable files dropped; " + before.datBytes() + " -> "
+                        + compacted.datBytes() + " bytes\n"
+                        + (committed
+                                ? files.name() + ": the compacted files are committed"
+                                : files.name() + ": the compacted files are " + files.compactedDat() + " and "
+                                        + files.compactedIdx()
+                                        + "; the old files remain in use until you run with -commit");
+            case JSON ->
+                JsonObject.of(json -> {
+                    json.put("volume", files.name().id().value());
+                    json.put("collection", files.name().collection().text());
+                    json.put("copied", compacted.copied());
+                    json.put("expired", compacted.expired());
+                    json.put("dropped", dropped);
+                    json.put("datBytesBefore", before.datBytes());
+                    json.put("datBytesAfter", compacted.datBytes());
+                    json.put("committed", committed);
+                    json.put("dat", (committed ? files.dat() : files.compactedDat()).toString());
+                    json.put("idx", (committed ? files.idx() : files.compactedIdx()).toString());
+                });
         };
     }
 }

@@ -5,9 +5,9 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -19,7 +19,6 @@ import java.io.PrintStream;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -31,12 +30,27 @@ public final class ExportCommand implements Command {
     private static final String STDOUT = "-";
     private static final String JSON = "json";
 
-    private static final FlagTable FLAGS = FlagTable.of(Stream.concat(VolumeFileFlags.ONE.stream(), Stream.of(
-            Flag.text("o", "", "output: a .tar file name, - for a tar on stdout, or json for a JSON listing"),
-            Flag.text("fileNameFormat", FileNameTemplate.DEFAULT, "template for file names in the archive; {{.Mime}} and {{.Key}} are also available"),
-            Flag.text("newer", "", "export only files modified at or after this local time, such as 2006-01-02T15:04:05"),
-            Flag.toggle("deleted", false, "include deleted and overwritten files that are still in the volume"),
-            Flag.integer("limit", 0, "maximum number of files; 0 for unlimited"))).toList());
+    private static final FlagTable FLAGS = FlagTable.of(Stream.concat(
+                    VolumeFileFlags.ONE.stream(),
+                    Stream.of(
+                            Flag.text(
+                                    "o",
+                                    "",
+                                    "output: a .tar file name, - for a tar on stdout, or json for a JSON listing"),
+                            Flag.text(
+                                    "fileNameFormat",
+                                    FileNameTemplate.DEFAULT,
+                                    "template for file names in the archive; {{.Mime}} and {{.Key}} are also available"),
+                            Flag.text(
+                                    "newer",
+                                    "",
+                                    "export only files modified at or after this local time, such as 2006-01-02T15:04:05"),
+                            Flag.toggle(
+                                    "deleted",
+                                    false,
+                                    "include deleted and overwritten files that are still in the volume"),
+                            Flag.integer("limit", 0, "maximum number of files; 0 for unlimited")))
+            .toList());
 
     @Override
     public String name() {
@@ -94,16 +108,19 @@ public final class ExportCommand implements Command {
         FileNameTemplate template = FileNameTemplate.parse(invocation.flags().text("fileNameFormat"));
         boolean archive = target.equals(STDOUT) || target.endsWith(".tar");
         if (!archive && !target.isEmpty() && !target.equals(JSON)) {
-            throw new InvalidArgumentsException("-o must be a .tar file name, - for stdout, or json for a listing, got \"" + target + "\"");
+            throw new InvalidArgumentsException(
+                    "-o must be a .tar file name, - for stdout, or json for a listing, got \"" + target + "\"");
         }
         ExportRun.Selection selection = selection(invocation);
         VolumeFiles files = VolumeFileFlags.one(invocation);
         ProcessContext process = invocation.context();
         if (archive && !template.isUnique()) {
-            tool.printMessage("-fileNameFormat contains neither {{.Id}} nor {{.Key}}: files with the same name will" + " overwrite each other on extraction");
+            tool.printMessage("-fileNameFormat contains neither {{.Id}} nor {{.Key}}: files with the same name will"
+                    + " overwrite each other on extraction");
         }
         try (OfflineDirectory locked = OfflineDirectory.lockForReading(process, files.dataDirectory());
-                VolumeScan scan = VolumeScan.open(locked.context().disk(), locked.context().random(), files)) {
+                VolumeScan scan = VolumeScan.open(
+                        locked.context().disk(), locked.context().random(), files)) {
             ExportRun run = new ExportRun(process, tool, scan, selection);
             if (!archive) {
                 OutputFormat form = target.equals(JSON) ? OutputFormat.JSON : OutputFormat.TEXT;
@@ -122,15 +139,20 @@ public final class ExportCommand implements Command {
         long limit = invocation.flags().integer("limit");
         if (limit < 0) throw new InvalidArgumentsException("-limit must not be negative, got " + limit);
         return new ExportRun.Selection(
-                newer(invocation.flags().text("newer")), invocation.flags().isOn("deleted"), limit == 0 ? Long.MAX_VALUE : limit);
+                newer(invocation.flags().text("newer")),
+                invocation.flags().isOn("deleted"),
+                limit == 0 ? Long.MAX_VALUE : limit);
     }
 
     private static OptionalLong newer(String text) throws InvalidArgumentsException {
         if (text.isEmpty()) return OptionalLong.empty();
         try {
-            return OptionalLong.of(LocalDateTime.parse(text, FileListing.LOCAL_TIME).atZone(ZoneId.systemDefault()).toEpochSecond());
+            return OptionalLong.of(LocalDateTime.parse(text, FileListing.LOCAL_TIME)
+                    .atZone(ZoneId.systemDefault())
+                    .toEpochSecond());
         } catch (DateTimeParseException malformed) {
-            throw new InvalidArgumentsException("-newer must be a local time such as 2006-01-02T15:04:05, got \"" + text + "\"");
+            throw new InvalidArgumentsException(
+                    "-newer must be a local time such as 2006-01-02T15:04:05, got \"" + text + "\"");
         }
     }
 

@@ -50,7 +50,9 @@ final class ExportRun {
      */
     boolean into(ExportSink sink, boolean isArchive) throws IOException {
         scan.warnings().forEach(tool::printMessage);
-        try (Progress progress = context.progress().start("exporting " + scan.name(), "records", false).withTotal(scan.rows(), 0)) {
+        try (Progress progress = context.progress()
+                .start("exporting " + scan.name(), "records", false)
+                .withTotal(scan.rows(), 0)) {
             scan.walk(record -> {
                 scanned++;
                 if (isArchive) progress.counted(scanned);
@@ -61,7 +63,9 @@ final class ExportRun {
         sink.end();
         if (unreadable > 0) tool.printMessage("skipped " + unreadable + " unreadable files");
         if (chunked > 0) {
-            tool.printMessage(chunked + " files are chunked, and their chunks may be in other volumes;" + " the archive contains only their manifests. Use weed download to get these files from a" + " running cluster");
+            tool.printMessage(chunked + " files are chunked, and their chunks may be in other volumes;"
+                    + " the archive contains only their manifests. Use weed download to get these files from a"
+                    + " running cluster");
         }
         return unreadable == 0;
     }
@@ -74,7 +78,8 @@ final class ExportRun {
             exported++;
             if (isArchive && metadata.isManifest()) {
                 chunked++;
-                tool.printMessage("chunk manifest only: " + scan.name().id() + "," + record.key() + " " + metadata.name());
+                tool.printMessage(
+                        "chunk manifest only: " + scan.name().id() + "," + record.key() + " " + metadata.name());
             }
         } catch (CorruptRecordException corrupt) {
             unreadable++;

@@ -33,29 +33,45 @@ final class FileListing implements ExportSink {
 
     @Override
     public void accept(ExportedFile file) throws IOException {
-        out.println(switch (form) {
-            case TEXT -> text(file);
-            case JSON -> json(file);
-        });
-        if (++lines % LINES_PER_ERROR_CHECK == 0 && out.checkError()) throw new IOException("failed to write to stdout");
+        out.println(
+                switch (form) {
+                    case TEXT -> text(file);
+                    case JSON -> json(file);
+                });
+        if (++lines % LINES_PER_ERROR_CHECK == 0 && out.checkError())
+            throw new IOException("failed to write to stdout");
     }
 
     private String text(ExportedFile file) {
         NeedleMetadata metadata = file.metadata();
         ScannedRecord record = file.record();
-        return String.join("\t", file.id().toString(), cell(metadata.name()), Integer.toString(metadata.dataBytes()),
-                Boolean.toString(metadata.isCompressed()), cell(metadata.mime()), modified(metadata), metadata.ttl().toString(),
-                Boolean.toString(!record.isLive()), Long.toString(record.offset()), Long.toString(record.end()));
+        return String.join(
+                "\t",
+                file.id().toString(),
+                cell(metadata.name()),
+                Integer.toString(metadata.dataBytes()),
+                Boolean.toString(metadata.isCompressed()),
+                cell(metadata.mime()),
+                modified(metadata),
+                metadata.ttl().toString(),
+                Boolean.toString(!record.isLive()),
+                Long.toString(record.offset()),
+                Long.toString(record.end()));
     }
 
     /** Escapes characters that would end a cell or a line. */
     private static String cell(String text) {
-        return text.replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n").replace("\r", "\\r");
+        return text.replace("\\", "\\\\")
+                .replace("\t", "\\t")
+                .replace("\n", "\\n")
+                .replace("\r", "\\r");
     }
 
     private String modified(NeedleMetadata metadata) {
         long seconds = metadata.lastModifiedEpochSeconds();
-        return seconds == 0 ? "" : LOCAL_TIME.format(Instant.ofEpochSecond(seconds).atZone(zone));
+        return seconds == 0
+                ? ""
+                : LOCAL_TIME.format(Instant.ofEpochSecond(seconds).atZone(zone));
     }
 
     private static String json(ExportedFile file) {

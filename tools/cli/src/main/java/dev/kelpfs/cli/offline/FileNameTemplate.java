@@ -17,7 +17,13 @@ final class FileNameTemplate {
     private static final Pattern FIELD = Pattern.compile("\\{\\{-?\\s*\\.([A-Za-z]+)\\s*-?}}");
     private static final Pattern LEFT_OVER = Pattern.compile("\\{\\{|}}");
 
-    private enum Field { ID, NAME, MIME, KEY, EXT }
+    private enum Field {
+        ID,
+        NAME,
+        MIME,
+        KEY,
+        EXT
+    }
 
     /** Literal text or a field reference. */
     private sealed interface Part {
@@ -57,7 +63,9 @@ final class FileNameTemplate {
 
     private static void addText(List<Part> parts, String text) throws InvalidArgumentsException {
         if (LEFT_OVER.matcher(text).find()) {
-            throw new InvalidArgumentsException("-fileNameFormat supports only {{.Id}}, {{.Name}}, {{.Ext}}, {{.Mime}} and {{.Key}}, got \"" + text + "\"");
+            throw new InvalidArgumentsException(
+                    "-fileNameFormat supports only {{.Id}}, {{.Name}}, {{.Ext}}, {{.Mime}} and {{.Key}}, got \"" + text
+                            + "\"");
         }
         if (!text.isEmpty()) parts.add(new Part.Text(text));
     }
@@ -67,7 +75,8 @@ final class FileNameTemplate {
             String known = field.name().charAt(0) + field.name().substring(1).toLowerCase(Locale.ROOT);
             if (known.equals(name)) return field;
         }
-        throw new InvalidArgumentsException("-fileNameFormat supports only the fields Id, Name, Ext, Mime and Key, got {{." + name + "}}");
+        throw new InvalidArgumentsException(
+                "-fileNameFormat supports only the fields Id, Name, Ext, Mime and Key, got {{." + name + "}}");
     }
 
     /** Returns whether distinct files always get distinct names. */
@@ -78,16 +87,18 @@ final class FileNameTemplate {
     String name(Values values) {
         StringBuilder name = new StringBuilder();
         for (Part part : parts) {
-            name.append(switch (part) {
-                case Part.Text(var text) -> text;
-                case Part.Value(var field) -> switch (field) {
-                    case ID -> values.id();
-                    case NAME -> values.name();
-                    case MIME -> values.mime();
-                    case KEY -> values.key();
-                    case EXT -> values.extension();
-                };
-            });
+            name.append(
+                    switch (part) {
+                        case Part.Text(var text) -> text;
+                        case Part.Value(var field) ->
+                            switch (field) {
+                                case ID -> values.id();
+                                case NAME -> values.name();
+                                case MIME -> values.mime();
+                                case KEY -> values.key();
+                                case EXT -> values.extension();
+                            };
+                    });
         }
         return name.toString();
     }

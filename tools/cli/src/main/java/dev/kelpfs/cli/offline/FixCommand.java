@@ -4,9 +4,9 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.Disk;
@@ -36,14 +36,20 @@ public final class FixCommand implements Command {
             Flag.text("collection", "", "in a directory, fix only volumes in this collection"),
             Flag.integer("volumeId", 0, "in a directory, fix only the volume with this id; 0 for all"),
             VolumeFileFlags.INDEX_DIRECTORY,
-            Flag.toggle("includeDeleted", true, "keep index entries for deletions and for deleted or overwritten files"),
+            Flag.toggle(
+                    "includeDeleted", true, "keep index entries for deletions and for deleted or overwritten files"),
             Flag.toggle("ignoreError", false, "index the valid records even if the data file is corrupt"),
             OutputFormat.FLAG,
-            Flag.toggle("remoteFile", false, "also fix volumes whose data is in a remote tier").rejected("remote tiers"),
-            Flag.toggle("ecx", false, "rebuild the index of an erasure-coded volume from its shards").rejected(EC_REPAIR),
-            Flag.integer("ecDataShards", 0, "number of data shards in the erasure-coded volume").ignored(EC_REPAIR),
-            Flag.integer("ecParityShards", 0, "number of parity shards in the erasure-coded volume").ignored(EC_REPAIR),
-            Flag.toggle("ecUnsafeIgnoreSidecar", false, "ignore missing checksums for an erasure-coded volume").ignored(EC_REPAIR)));
+            Flag.toggle("remoteFile", false, "also fix volumes whose data is in a remote tier")
+                    .rejected("remote tiers"),
+            Flag.toggle("ecx", false, "rebuild the index of an erasure-coded volume from its shards")
+                    .rejected(EC_REPAIR),
+            Flag.integer("ecDataShards", 0, "number of data shards in the erasure-coded volume")
+                    .ignored(EC_REPAIR),
+            Flag.integer("ecParityShards", 0, "number of parity shards in the erasure-coded volume")
+                    .ignored(EC_REPAIR),
+            Flag.toggle("ecUnsafeIgnoreSidecar", false, "ignore missing checksums for an erasure-coded volume")
+                    .ignored(EC_REPAIR)));
 
     @Override
     public String name() {
@@ -102,7 +108,8 @@ public final class FixCommand implements Command {
             return true;
         }
         FixReport report = new FixReport(invocation.context().out(), tool, form);
-        for (Map.Entry<Path, List<VolumeFiles>> directory : selectedVolumes(invocation).entrySet()) {
+        for (Map.Entry<Path, List<VolumeFiles>> directory :
+                selectedVolumes(invocation).entrySet()) {
             try (OfflineDirectory locked = OfflineDirectory.lock(invocation.context(), directory.getKey())) {
                 for (VolumeFiles files : directory.getValue()) fixOne(invocation, locked, files, report);
             }
@@ -117,8 +124,10 @@ public final class FixCommand implements Command {
         try {
             Disk disk = locked.context().disk();
             IndexFix.Result result;
-            try (Progress progress = invocation.progress("fixing " + files.name(), "").withTotal(0, disk.size(files.dat()))) {
-                result = IndexFix.run(locked.context().disk(), locked.context().random(), files, options, progress::reached);
+            try (Progress progress =
+                    invocation.progress("fixing " + files.name(), "").withTotal(0, disk.size(files.dat()))) {
+                result = IndexFix.run(
+                        locked.context().disk(), locked.context().random(), files, options, progress::reached);
             }
             switch (result) {
                 case IndexFix.Result.Rebuilt(var findings) -> report.rebuilt(files, findings);
@@ -130,7 +139,8 @@ public final class FixCommand implements Command {
     }
 
     /** Returns the volumes to fix, by directory. */
-    private static Map<Path, List<VolumeFiles>> selectedVolumes(Invocation invocation) throws IOException, InvalidArgumentsException {
+    private static Map<Path, List<VolumeFiles>> selectedVolumes(Invocation invocation)
+            throws IOException, InvalidArgumentsException {
         CollectionName collection = VolumeFileFlags.collection(invocation);
         long id = invocation.flags().integer("volumeId");
         Optional<VolumeId> volume = id == 0 ? Optional.empty() : Optional.of(VolumeFileFlags.volumeId(id));
@@ -149,7 +159,8 @@ public final class FixCommand implements Command {
                                 && (volume.isEmpty() || volume.get().equals(name.id())));
                 if (selected) add(selectedVolumes, invocation, dat, name);
             }
-            if (count(selectedVolumes) == before) throw new IOException("no volume to fix in " + path + ": no matching .dat file");
+            if (count(selectedVolumes) == before)
+                throw new IOException("no volume to fix in " + path + ": no matching .dat file");
         }
         return selectedVolumes;
     }
@@ -158,7 +169,8 @@ public final class FixCommand implements Command {
         return selectedVolumes.values().stream().mapToInt(List::size).sum();
     }
 
-    private static void add(Map<Path, List<VolumeFiles>> selectedVolumes, Invocation invocation, Path dat, VolumeName name) {
+    private static void add(
+            Map<Path, List<VolumeFiles>> selectedVolumes, Invocation invocation, Path dat, VolumeName name) {
         Path directory = Optional.ofNullable(dat.getParent()).orElse(Path.of("."));
         VolumeFiles files = new VolumeFiles(name, directory, VolumeFileFlags.indexDirectory(invocation, directory));
         List<VolumeFiles> inDirectory = selectedVolumes.computeIfAbsent(directory, _ -> new ArrayList<>());
@@ -167,15 +179,19 @@ public final class FixCommand implements Command {
 
     private static List<Path> dataFilesIn(Disk disk, Path directory) throws IOException {
         return disk.list(directory).stream()
-                .filter(file -> file.endsWith(DAT) && VolumeName.parse(base(file)).isPresent())
+                .filter(file ->
+                        file.endsWith(DAT) && VolumeName.parse(base(file)).isPresent())
                 .map(directory::resolve)
                 .toList();
     }
 
     private static VolumeName nameOf(Path dat) throws InvalidArgumentsException {
         String file = dat.getFileName() == null ? "" : dat.getFileName().toString();
-        return Optional.of(file).filter(text -> text.endsWith(DAT)).flatMap(text -> VolumeName.parse(base(text)))
-                .orElseThrow(() -> new InvalidArgumentsException(dat + " is neither a directory nor a volume data file such as 7.dat or pictures_7.dat"));
+        return Optional.of(file)
+                .filter(text -> text.endsWith(DAT))
+                .flatMap(text -> VolumeName.parse(base(text)))
+                .orElseThrow(() -> new InvalidArgumentsException(
+                        dat + " is neither a directory nor a volume data file such as 7.dat or pictures_7.dat"));
     }
 
     private static String base(String file) {

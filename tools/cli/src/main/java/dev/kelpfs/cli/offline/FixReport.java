@@ -28,13 +28,16 @@ final class FixReport {
         fixed++;
         switch (form) {
             case TEXT -> {
-                out.println(files.name() + ": rebuilt index with " + findings.rows() + " rows: " + findings.liveNeedles() + " live files, " + findings.deadRecords() + " deleted or overwritten");
+                out.println(
+                        files.name() + ": rebuilt index with " + findings.rows() + " rows: " + findings.liveNeedles()
+                                + " live files, " + findings.deadRecords() + " deleted or overwritten");
                 writeText(findings);
             }
-            case JSON -> json(files, json -> {
-                json.put("rebuilt", true);
-                writeJson(json, findings);
-            });
+            case JSON ->
+                json(files, json -> {
+                    json.put("rebuilt", true);
+                    writeJson(json, findings);
+                });
         }
     }
 
@@ -42,14 +45,16 @@ final class FixReport {
         notFixed++;
         switch (form) {
             case TEXT -> {
-                tool.printMessage(files.name() + " was not fixed: the data file is corrupt, so the index is unchanged;" + " restore the volume from another replica, or pass -ignoreError to index the valid records");
+                tool.printMessage(files.name() + " was not fixed: the data file is corrupt, so the index is unchanged;"
+                        + " restore the volume from another replica, or pass -ignoreError to index the valid records");
                 writeText(findings);
             }
-            case JSON -> json(files, json -> {
-                json.put("rebuilt", false);
-                json.put("error", "the data file is corrupt; pass -ignoreError to index the valid records");
-                writeJson(json, findings);
-            });
+            case JSON ->
+                json(files, json -> {
+                    json.put("rebuilt", false);
+                    json.put("error", "the data file is corrupt; pass -ignoreError to index the valid records");
+                    writeJson(json, findings);
+                });
         }
     }
 
@@ -57,15 +62,17 @@ final class FixReport {
         notFixed++;
         switch (form) {
             case TEXT -> tool.printMessage(files.name() + " was not fixed: " + reason);
-            case JSON -> json(files, json -> {
-                json.put("rebuilt", false);
-                json.put("error", reason);
-            });
+            case JSON ->
+                json(files, json -> {
+                    json.put("rebuilt", false);
+                    json.put("error", reason);
+                });
         }
     }
 
     void end() {
-        if (form == OutputFormat.TEXT && fixed + notFixed > 1) out.println(fixed + " volumes fixed, " + notFixed + " not fixed");
+        if (form == OutputFormat.TEXT && fixed + notFixed > 1)
+            out.println(fixed + " volumes fixed, " + notFixed + " not fixed");
     }
 
     boolean allFixed() {
@@ -77,10 +84,14 @@ final class FixReport {
         long unreported = findings.corruptions() - findings.messages().size();
         if (unreported > 0) tool.printMessage("and " + unreported + " more");
         if (findings.guesses() > 0) {
-            tool.printMessage(findings.guesses() + " empty records were treated as deletions; without the old index they cannot be distinguished" + " from empty files");
+            tool.printMessage(findings.guesses()
+                    + " empty records were treated as deletions; without the old index they cannot be distinguished"
+                    + " from empty files");
         }
         if (findings.tornBytes() > 0) {
-            tool.printMessage("the last " + findings.tornBytes() + " bytes are an incomplete record; on its next start, the volume server truncates them and" + " saves them next to the data file");
+            tool.printMessage("the last " + findings.tornBytes()
+                    + " bytes are an incomplete record; on its next start, the volume server truncates them and"
+                    + " saves them next to the data file");
         }
     }
 

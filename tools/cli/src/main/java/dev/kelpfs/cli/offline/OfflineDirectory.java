@@ -54,13 +54,15 @@ final class OfflineDirectory implements AutoCloseable {
             StoreEnvironment environment = new StoreEnvironment(disk, process.clock(), process.ticker(), random);
             return DirectoryLock.acquire(environment, directory, Duration.ZERO);
         } catch (LockHeldException held) {
-            throw new IOException(held.getMessage() + "; stop the volume server or wait for the other tool to finish, then try again",
+            throw new IOException(
+                    held.getMessage() + "; stop the volume server or wait for the other tool to finish, then try again",
                     held);
         }
     }
 
     private static VolumeContext context(ProcessContext process, Disk disk) {
-        return new VolumeContext(disk, process.clock(), Runnable::run, process.random().get());
+        return new VolumeContext(
+                disk, process.clock(), Runnable::run, process.random().get());
     }
 
     /** Returns the context for opening the directory's volumes. */

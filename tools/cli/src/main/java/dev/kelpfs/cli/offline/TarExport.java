@@ -25,7 +25,10 @@ final class TarExport implements ExportSink {
 
     private String name(ExportedFile file, NeedleMetadata metadata) {
         String name = ArchiveNames.safe(template.name(new FileNameTemplate.Values(
-                Long.toUnsignedString(file.record().key().bits()), metadata.name(), metadata.mime(), file.id().toString(),
+                Long.toUnsignedString(file.record().key().bits()),
+                metadata.name(),
+                metadata.mime(),
+                file.id().toString(),
                 ArchiveNames.extension(metadata.name(), metadata.mime()))));
         if (metadata.isCompressed()) name = ArchiveNames.compressed(name);
         // Rename deleted versions, so that they do not overwrite the live file on extraction.

@@ -26,6 +26,7 @@ final class TarWriter {
     private final OutputStream out;
     /** Remaining bytes of the current file. */
     private long remaining;
+
     private int padding;
 
     TarWriter(OutputStream out) {
@@ -38,7 +39,8 @@ final class TarWriter {
      * @param modified modification time in seconds since the epoch; must not be negative
      */
     void begin(String name, long bytes, long modified) throws IOException {
-        if (remaining != 0) throw new IllegalStateException(remaining + " bytes are missing from the file before " + name);
+        if (remaining != 0)
+            throw new IllegalStateException(remaining + " bytes are missing from the file before " + name);
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         Map<String, String> extended = new LinkedHashMap<>();
         // Bytes above 127 have no defined meaning in the ustar header.

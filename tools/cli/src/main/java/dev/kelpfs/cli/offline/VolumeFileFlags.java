@@ -17,7 +17,8 @@ import java.util.List;
 final class VolumeFileFlags {
     static final Flag INDEX_DIRECTORY =
             Flag.text("dir.idx", "", "index directory, if the volume server uses a separate one");
-    static final Flag COLLECTION = Flag.text("collection", "", "the volume's collection; empty for the default collection");
+    static final Flag COLLECTION =
+            Flag.text("collection", "", "the volume's collection; empty for the default collection");
 
     /** Flags that identify a single volume. */
     static final List<Flag> ONE = List.of(
@@ -31,7 +32,8 @@ final class VolumeFileFlags {
     /** Returns the single volume that the flags identify. */
     static VolumeFiles one(Invocation invocation) throws InvalidArgumentsException, IOException {
         long id = invocation.flags().integer("volumeId");
-        if (id < 1) throw new InvalidArgumentsException("-volumeId must be at least 1" + (id == -1 ? "" : ", got " + id));
+        if (id < 1)
+            throw new InvalidArgumentsException("-volumeId must be at least 1" + (id == -1 ? "" : ", got " + id));
         VolumeName name = new VolumeName(collection(invocation), volumeId(id));
         Path directory = LocalPath.of(invocation.flags().text("dir"));
         VolumeFiles files = new VolumeFiles(name, directory, indexDirectory(invocation, directory));
@@ -65,11 +67,15 @@ final class VolumeFileFlags {
         if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
         if (disk.exists(files.dat())) return;
         List<String> others = disk.list(directory).stream()
-                .filter(file -> file.endsWith(".dat") && belongsTo(file.substring(0, file.length() - 4), files.name().id()))
+                .filter(file -> file.endsWith(".dat")
+                        && belongsTo(
+                                file.substring(0, file.length() - 4),
+                                files.name().id()))
                 .toList();
-        throw new IOException(files.dat() + " does not exist" + (others.isEmpty()
-                ? "; check -dir, -collection and -volumeId"
-                : ", but found " + String.join(", ", others) + "; specify its -collection"));
+        throw new IOException(files.dat() + " does not exist"
+                + (others.isEmpty()
+                        ? "; check -dir, -collection and -volumeId"
+                        : ", but found " + String.join(", ", others) + "; specify its -collection"));
     }
 
     private static boolean belongsTo(String base, VolumeId id) {

@@ -4,8 +4,8 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -67,7 +67,8 @@ public final class ScaffoldCommand implements Command {
         return tool.run(() -> {
             String name = invocation.flags().text("config");
             if (!SAMPLES.contains(name)) {
-                throw new InvalidArgumentsException("need a valid -config option: one of " + String.join(", ", SAMPLES));
+                throw new InvalidArgumentsException(
+                        "need a valid -config option: one of " + String.join(", ", SAMPLES));
             }
             String directory = invocation.flags().text("output");
             if (directory.isEmpty()) {

@@ -26,12 +26,18 @@ public final class AdminCommand implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(flagList());
 
     private static List<Flag> flagList() {
-        List<Flag> flags = new ArrayList<>(ProcessFlags.ALL.stream().filter(flag -> !flag.name().equals("ip.bind")).toList());
+        List<Flag> flags = new ArrayList<>(ProcessFlags.ALL.stream()
+                .filter(flag -> !flag.name().equals("ip.bind"))
+                .toList());
         AdminFlags.SHARED.forEach(flag -> flags.add(flag.name().equals("dataDir") ? flag.withDefault(".") : flag));
         flags.add(Flag.text("master", "localhost:9333", "master addresses, such as a:9333,b:9333"));
         flags.add(Flag.text("masters", "", "deprecated alias for -master"));
-        flags.add(Flag.text("filer", "", "filer addresses, such as a:8888,b:8888; empty discovers them through the masters"));
-        flags.add(Flag.text("s3", "", "S3 gateway for bucket operations, such as http://localhost:8333; empty uses one run by weed s3"));
+        flags.add(Flag.text(
+                "filer", "", "filer addresses, such as a:8888,b:8888; empty discovers them through the masters"));
+        flags.add(Flag.text(
+                "s3",
+                "",
+                "S3 gateway for bucket operations, such as http://localhost:8333; empty uses one run by weed s3"));
         flags.add(Flag.text("filerGroup", "", "filer group").ignored("filer groups in the console"));
         flags.add(AdminFlags.LOGINS.get(0).named("adminUser"));
         flags.add(AdminFlags.LOGINS.get(1).named("adminPassword"));
@@ -84,20 +90,34 @@ public final class AdminCommand implements ServingCommand {
     public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
         ScopedFlags flags = new ScopedFlags(invocation.flags(), "");
         SecuritySettings security = ServerConfiguration.security(configuration, flags.text("whiteList"));
-        HostAddresses hosts = HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
+        HostAddresses hosts =
+                HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
         int metrics = flags.optionalPort("metricsPort");
         String directory = flags.text("dataDir");
         Optional<URI> gateway = AdminSettings.gateway(flags, "s3");
         ConsoleConfig config = new ConsoleConfig(
-                AdminSettings.server(flags, "", hosts.advertised(), metrics == 0 ? OptionalInt.empty() : OptionalInt.of(metrics), security),
+                AdminSettings.server(
+                        flags,
+                        "",
+                        hosts.advertised(),
+                        metrics == 0 ? OptionalInt.empty() : OptionalInt.of(metrics),
+                        security),
                 S3Settings.withEnvironment(Identities.NONE, invocation.context()),
-                addresses(flags, flags.text("masters").isEmpty() ? "master" : "masters"), () -> gateway,
-                        AdminSettings.gateway(flags, "s3.url"),
+                addresses(flags, flags.text("masters").isEmpty() ? "master" : "masters"),
+                () -> gateway,
+                AdminSettings.gateway(flags, "s3.url"),
                 directory.isEmpty() ? Optional.empty() : Optional.of(LocalPath.of(directory)),
-                AdminSettings.options(flags, AdminSettings.login(flags.text("adminUser"), flags.text("adminPassword")), configuration,
+                AdminSettings.options(
+                        flags,
+                        AdminSettings.login(flags.text("adminUser"), flags.text("adminPassword")),
+                        configuration,
                         invocation.context().files()));
         AtomicReference<String> link = new AtomicReference<>("");
-        return StartMessage.after(List.of(AdminSettings.component(config, addresses(flags, "filer"), link::set)), false, "", link::get,
+        return StartMessage.after(
+                List.of(AdminSettings.component(config, addresses(flags, "filer"), link::set)),
+                false,
+                "",
+                link::get,
                 invocation.context().out());
     }
 

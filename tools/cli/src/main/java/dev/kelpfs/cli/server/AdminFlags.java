@@ -13,14 +13,18 @@ final class AdminFlags {
             Flag.text("ip.bind", "", "listen address; empty uses -ip.bind if given, otherwise localhost only"),
             Flag.integer("port.grpc", 0, "gRPC port for workers").ignored("workers"),
             Flag.text("dataDir", "", "directory for chart history; defaults to admin in the first data directory"),
-            Flag.text("urlPrefix", "", "path prefix, such as /kelp, when a reverse proxy forwards requests without stripping it"),
+            Flag.text(
+                    "urlPrefix",
+                    "",
+                    "path prefix, such as /kelp, when a reverse proxy forwards requests without stripping it"),
             Flag.text("s3.url", "", "public URL of the S3 gateway for links, such as https://s3.example.com"),
             Flag.toggle("readOnly", false, "reject all changes"));
 
     /** Flags for logins other than S3 access keys, under their {@code weed mini} names. */
     static final List<Flag> LOGINS = List.of(
             Flag.text("user", "admin", "user name for a login in addition to S3 access keys"),
-            Flag.text("password", "", "password for that login; empty disables it").secret(),
+            Flag.text("password", "", "password for that login; empty disables it")
+                    .secret(),
             Flag.text("readOnlyUser", "", "").rejected(ROLES),
             Flag.text("readOnlyPassword", "", "").secret().rejected(ROLES));
 

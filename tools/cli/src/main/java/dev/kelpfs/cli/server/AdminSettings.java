@@ -32,7 +32,8 @@ final class AdminSettings {
      * @param process the process-wide listen address; empty if none was given
      * @param advertised this machine's advertised name
      */
-    static ServerSettings server(ScopedFlags flags, String process, String advertised, OptionalInt metrics, SecuritySettings security)
+    static ServerSettings server(
+            ScopedFlags flags, String process, String advertised, OptionalInt metrics, SecuritySettings security)
             throws StartException {
         String bind = flags.text("ip.bind").isEmpty() ? process : flags.text("ip.bind");
         Listeners listeners = new Listeners(bind.isEmpty() ? LOCALHOST : bind, flags.port("port"), 0, "", metrics);
@@ -44,10 +45,12 @@ final class AdminSettings {
             throws StartException {
         String prefix = flags.text("urlPrefix").replaceFirst("/+$", "");
         if (!prefix.matches("(/[A-Za-z0-9._~-]+)*")) {
-            throw new StartException("-" + flags.name("urlPrefix") + " must be a path such as /kelp, got " + flags.text("urlPrefix"));
+            throw new StartException(
+                    "-" + flags.name("urlPrefix") + " must be a path such as /kelp, got " + flags.text("urlPrefix"));
         }
         try {
-            return new ConsoleConfig.Options(prefix, flags.isOn("readOnly"), login, ProviderLogin.all(configuration, files));
+            return new ConsoleConfig.Options(
+                    prefix, flags.isOn("readOnly"), login, ProviderLogin.all(configuration, files));
         } catch (ConfigurationException invalid) {
             throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
@@ -55,7 +58,9 @@ final class AdminSettings {
 
     /** Returns the login configured by flags, or empty if there is no password. */
     static Optional<ConsoleConfig.Login> login(String user, String password) {
-        return user.isEmpty() || password.isEmpty() ? Optional.empty() : Optional.of(new ConsoleConfig.Login(user, password));
+        return user.isEmpty() || password.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ConsoleConfig.Login(user, password));
     }
 
     /**
@@ -76,7 +81,10 @@ final class AdminSettings {
      * @param link gets the address that logs in once
      */
     static Component component(ConsoleConfig config, Consumer<String> link) {
-        return new Component(KIND, ROLE, context -> started(ConsoleServer.start(config, context.files(), context.environment()), link));
+        return new Component(
+                KIND,
+                ROLE,
+                context -> started(ConsoleServer.start(config, context.files(), context.environment()), link));
     }
 
     /**
@@ -85,7 +93,8 @@ final class AdminSettings {
      * @param filers the filer addresses; empty discovers them through the masters
      */
     static Component component(ConsoleConfig config, List<ServerAddress> filers, Consumer<String> link) {
-        return new Component(KIND, ROLE, context -> started(ConsoleServer.start(config, filers, context.environment()), link));
+        return new Component(
+                KIND, ROLE, context -> started(ConsoleServer.start(config, filers, context.environment()), link));
     }
 
     private static Server started(ConsoleServer console, Consumer<String> link) {

@@ -64,8 +64,12 @@ final class CombinedSettings {
 
     /** Describes where data and metadata are stored, for display. */
     String storageLocation() {
-        String paths = dataDirectories.stream().map(path -> path.toAbsolutePath().normalize().toString()).collect(Collectors.joining(", "));
-        return flags.text("dir").isEmpty() ? paths + ", which many systems clear at boot; use -dir to choose another location" : paths;
+        String paths = dataDirectories.stream()
+                .map(path -> path.toAbsolutePath().normalize().toString())
+                .collect(Collectors.joining(", "));
+        return flags.text("dir").isEmpty()
+                ? paths + ", which many systems clear at boot; use -dir to choose another location"
+                : paths;
     }
 
     /** Returns the master settings, or empty with {@code -master=false}. */
@@ -73,10 +77,14 @@ final class CombinedSettings {
         boolean singleMaster = flags.text("master.peers").equals("none");
         if (!flags.isOn("master")) {
             if (!singleMaster) return Optional.empty();
-            throw new StartException("-master.peers=none with -master=false leaves the volume server without a master;" + " list the masters in -master.peers");
+            throw new StartException("-master.peers=none with -master=false leaves the volume server without a master;"
+                    + " list the masters in -master.peers");
         }
-        return Optional.of(new MasterSettings(masterFlags, configuration).config(
-                masterHosts.settings(masterFlags, metricsPort(), security), masterDirectory(), !flags.isOn("disableHttp")));
+        return Optional.of(new MasterSettings(masterFlags, configuration)
+                .config(
+                        masterHosts.settings(masterFlags, metricsPort(), security),
+                        masterDirectory(),
+                        !flags.isOn("disableHttp")));
     }
 
     /** Returns the volume server settings, or empty with {@code -volume=false}. */
@@ -94,30 +102,46 @@ final class CombinedSettings {
                 preStop(settings)));
         // Each bucket, collection and TTL needs separate volumes, and the default of eight is only enough for one.
         boolean needsMany = hasFiler(flags);
-        return Optional.of(needsMany && !volumeFlags.isGiven("max") ? config.withMaxVolumes(VOLUMES_FOR_BUCKETS) : config);
+        return Optional.of(
+                needsMany && !volumeFlags.isGiven("max") ? config.withMaxVolumes(VOLUMES_FOR_BUCKETS) : config);
     }
 
     /** Returns the filer settings, or empty unless {@code -filer} or a service that needs a filer is enabled. */
     Optional<FilerConfig> filer() throws StartException {
         if (!hasFiler(flags)) return Optional.empty();
         boolean isStandalone = !flags.isOn("master") && !flags.isOn("volume");
-        return Optional.of(new FilerSettings(filerFlags, configuration, context).config(new FilerSettings.Process(
-                otherHosts.settings(filerFlags, isStandalone ? metricsPort() : 0, security), masters(),
-                new MetadataDirectory(context).find(configuration, this::masterDirectory, masterDirectory().toString()),
-                filerFlags.optionalPort("port.public"), flags.text("dataCenter"), flags.text("rack"),
-                flags.isOn(VolumeFlags.UNTRUSTED_ENDPOINTS.name()))));
+        return Optional.of(new FilerSettings(filerFlags, configuration, context)
+                .config(new FilerSettings.Process(
+                        otherHosts.settings(filerFlags, isStandalone ? metricsPort() : 0, security),
+                        masters(),
+                        new MetadataDirectory(context)
+                                .find(
+                                        configuration,
+                                        this::masterDirectory,
+                                        masterDirectory().toString()),
+                        filerFlags.optionalPort("port.public"),
+                        flags.text("dataCenter"),
+                        flags.text("rack"),
+                        flags.isOn(VolumeFlags.UNTRUSTED_ENDPOINTS.name()))));
     }
 
     static boolean hasFiler(FlagValues flags) {
-        return flags.isOn("filer") || flags.isOn("s3") || flags.isOn("webdav") || flags.isOn("sftp") || flags.isOn("admin");
+        return flags.isOn("filer")
+                || flags.isOn("s3")
+                || flags.isOn("webdav")
+                || flags.isOn("sftp")
+                || flags.isOn("admin");
     }
 
     /** Returns the S3 gateway settings, or empty unless {@code -s3} is set. */
     Optional<S3Config> s3() throws StartException {
         if (!flags.isOn("s3")) return Optional.empty();
         ScopedFlags s3Flags = new ScopedFlags(flags, ServerCommand.S3);
-        String buckets = flags.text("bucket").isEmpty() ? context.environment().getOrDefault("S3_BUCKET", "") : flags.text("bucket");
-        return Optional.of(S3Settings.config(s3Flags, configuration, context, otherHosts.of(s3Flags).settings(s3Flags, 0, security))
+        String buckets = flags.text("bucket").isEmpty()
+                ? context.environment().getOrDefault("S3_BUCKET", "")
+                : flags.text("bucket");
+        return Optional.of(S3Settings.config(
+                        s3Flags, configuration, context, otherHosts.of(s3Flags).settings(s3Flags, 0, security))
                 .withBuckets(S3Settings.items(buckets)));
     }
 
@@ -145,10 +169,19 @@ final class CombinedSettings {
         ScopedFlags adminFlags = new ScopedFlags(flags, ServerCommand.ADMIN);
         String directory = adminFlags.text("dataDir");
         return Optional.of(new ConsoleConfig(
-                AdminSettings.server(adminFlags, flags.text("ip.bind"), otherHosts.advertised(), OptionalInt.empty(), security), identities(),
-                masters(), gateway, AdminSettings.gateway(adminFlags, "s3.url"),
-                Optional.of(directory.isEmpty() ? dataDirectories.getFirst().resolve("admin") : LocalPath.of(directory)),
-                AdminSettings.options(adminFlags, AdminSettings.login(adminFlags.text("user"), adminFlags.text("password")), configuration, context.files())));
+                AdminSettings.server(
+                        adminFlags, flags.text("ip.bind"), otherHosts.advertised(), OptionalInt.empty(), security),
+                identities(),
+                masters(),
+                gateway,
+                AdminSettings.gateway(adminFlags, "s3.url"),
+                Optional.of(
+                        directory.isEmpty() ? dataDirectories.getFirst().resolve("admin") : LocalPath.of(directory)),
+                AdminSettings.options(
+                        adminFlags,
+                        AdminSettings.login(adminFlags.text("user"), adminFlags.text("password")),
+                        configuration,
+                        context.files())));
     }
 
     /** Returns the S3 gateway's identities, which all gateways share. */

@@ -25,11 +25,15 @@ record Component(String kind, String role, ServerFactory factory, List<Companion
 
     /** Returns a copy that hands the started server to other components in this process. */
     Component onStarted(Consumer<Server> listener) {
-        return new Component(kind, role, context -> {
-            Server server = factory.start(context);
-            listener.accept(server);
-            return server;
-        }, companions);
+        return new Component(
+                kind,
+                role,
+                context -> {
+                    Server server = factory.start(context);
+                    listener.accept(server);
+                    return server;
+                },
+                companions);
     }
 
     /** An in-process client of a server. It starts after that server and is closed before any server. */

@@ -37,6 +37,7 @@ final class ConfigurationReloader implements AutoCloseable {
     /** Guarded by {@code this}, as is the next field. */
     @GuardedBy("this")
     private final List<Part> parts = new ArrayList<>();
+
     @GuardedBy("this")
     private @Nullable SecuritySettings latest;
 
@@ -48,8 +49,12 @@ final class ConfigurationReloader implements AutoCloseable {
     ConfigurationReloader(ServerConfiguration configuration, String whiteList, Ticker ticker) {
         this.configuration = configuration;
         this.whiteList = whiteList;
-        this.certificates = new PeriodicTask("reloading certificates", Thread.ofVirtual().name("kelp-certificates").factory(),
-                ticker, configuration::refreshInterval, this::refreshCertificates);
+        this.certificates = new PeriodicTask(
+                "reloading certificates",
+                Thread.ofVirtual().name("kelp-certificates").factory(),
+                ticker,
+                configuration::refreshInterval,
+                this::refreshCertificates);
         if (configuration.tls().isUsed()) certificates.start();
     }
 

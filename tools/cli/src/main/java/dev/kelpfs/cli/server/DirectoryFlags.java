@@ -53,21 +53,29 @@ final class DirectoryFlags {
      */
     Path prepareSetting(String setting, String text) throws StartException {
         if (text.isEmpty()) {
-            LOG.warn("{} is not set, so data is stored in {}, which many systems clear at boot;" + " specify a directory to keep it",
-                    setting, context.temporaryDirectory());
+            LOG.warn(
+                    "{} is not set, so data is stored in {}, which many systems clear at boot;"
+                            + " specify a directory to keep it",
+                    setting,
+                    context.temporaryDirectory());
         }
         Path directory = text.isEmpty() ? context.temporaryDirectory() : expand(setting, text);
         Disk disk = context.disk().get();
         try {
             disk.createDirectories(directory);
         } catch (IOException failed) {
-            throw new StartException("failed to create directory " + directory + " for " + setting + ": " + reason(failed) + "; choose another one, or create it with write permission for this user", failed);
+            throw new StartException(
+                    "failed to create directory " + directory + " for " + setting + ": " + reason(failed)
+                            + "; choose another one, or create it with write permission for this user",
+                    failed);
         }
         if (!disk.isDirectory(directory)) {
-            throw new StartException(setting + " must be a directory, but " + directory + " is a file; choose another path");
+            throw new StartException(
+                    setting + " must be a directory, but " + directory + " is a file; choose another path");
         }
         if (!disk.isWritable(directory)) {
-            throw new StartException("directory " + directory + " for " + setting + " is not writable; grant this user write permission, or choose another directory");
+            throw new StartException("directory " + directory + " for " + setting
+                    + " is not writable; grant this user write permission, or choose another directory");
         }
         return directory;
     }
@@ -81,8 +89,9 @@ final class DirectoryFlags {
     }
 
     private Path ownHome(String setting) throws StartException {
-        return context.home().orElseThrow(
-                () -> new StartException(setting + " starts with ~, but this user has no home directory; use the full path"));
+        return context.home()
+                .orElseThrow(() -> new StartException(
+                        setting + " starts with ~, but this user has no home directory; use the full path"));
     }
 
     private Path homeOf(String setting, String user) throws StartException {
@@ -93,7 +102,8 @@ final class DirectoryFlags {
                 if (columns.length > HOME_COLUMN && columns[0].equals(user)) return Path.of(columns[HOME_COLUMN]);
             }
         } catch (IOException unreadable) {
-            throw new StartException("failed to resolve ~" + user + " in " + setting + ": " + reason(unreadable), unreadable);
+            throw new StartException(
+                    "failed to resolve ~" + user + " in " + setting + ": " + reason(unreadable), unreadable);
         }
         throw new StartException(setting + " refers to the home directory of unknown user " + user);
     }

@@ -38,7 +38,10 @@ final class EventQueues implements EventTargets {
     public EventTarget open(TargetDefinition definition) throws IOException {
         String kind = definition.kind();
         Map<String, String> variables = new HashMap<>();
-        definition.settings().forEach((name, value) -> variables.put(Configuration.variable("notification." + kind + "." + name), value));
+        definition
+                .settings()
+                .forEach((name, value) ->
+                        variables.put(Configuration.variable("notification." + kind + "." + name), value));
         Target target;
         try {
             List<URI> endpoints = endpoints(definition);
@@ -57,15 +60,20 @@ final class EventQueues implements EventTargets {
 
     /** Returns the target's endpoints without their paths, which are secrets for many services. */
     private static List<URI> endpoints(TargetDefinition definition) throws ConfigurationException {
-        List<String> addresses = definition.kind().equals("webhook") ? List.of(definition.setting("endpoint"))
-                : S3Settings.items(definition.setting("hosts")).stream().map(host -> "http://" + host).toList();
+        List<String> addresses = definition.kind().equals("webhook")
+                ? List.of(definition.setting("endpoint"))
+                : S3Settings.items(definition.setting("hosts")).stream()
+                        .map(host -> "http://" + host)
+                        .toList();
         List<URI> endpoints = new ArrayList<>();
         for (String address : addresses) {
             try {
                 endpoints.add(new URI(address).resolve("/"));
             } catch (URISyntaxException invalid) {
                 throw new ConfigurationException(
-                        "target address is not a valid URL: " + invalid.getReason() + " at position " + invalid.getIndex(), invalid);
+                        "target address is not a valid URL: " + invalid.getReason() + " at position "
+                                + invalid.getIndex(),
+                        invalid);
             }
         }
         return endpoints;

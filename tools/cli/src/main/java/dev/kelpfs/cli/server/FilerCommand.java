@@ -21,20 +21,28 @@ import java.util.stream.Stream;
 public final class FilerCommand implements ServingCommand {
     static final String ROLE = "filer";
 
-    private static final List<Flag> S3_FLAGS =
-            S3Flags.SHARED.stream().map(flag -> flag.named(ServerCommand.S3 + flag.name())).toList();
+    private static final List<Flag> S3_FLAGS = S3Flags.SHARED.stream()
+            .map(flag -> flag.named(ServerCommand.S3 + flag.name()))
+            .toList();
 
-    private static final List<Flag> WEBDAV_FLAGS =
-            WebDavFlags.SHARED.stream().map(flag -> flag.named(ServerCommand.WEBDAV + flag.name())).toList();
+    private static final List<Flag> WEBDAV_FLAGS = WebDavFlags.SHARED.stream()
+            .map(flag -> flag.named(ServerCommand.WEBDAV + flag.name()))
+            .toList();
 
-    private static final List<Flag> SFTP_FLAGS =
-            SftpFlags.SHARED.stream().map(flag -> flag.named(ServerCommand.SFTP + flag.name())).toList();
+    private static final List<Flag> SFTP_FLAGS = SftpFlags.SHARED.stream()
+            .map(flag -> flag.named(ServerCommand.SFTP + flag.name()))
+            .toList();
 
-    private static final FlagTable FLAGS = FlagTable.of(
-            Stream.of(
-                            FilerFlags.SHARED, FilerFlags.STANDALONE, S3_FLAGS, WEBDAV_FLAGS, SFTP_FLAGS, UnsupportedServiceFlags.FILER_FLAGS,
-                            ProcessFlags.ALL)
-                    .flatMap(List<Flag>::stream).toList());
+    private static final FlagTable FLAGS = FlagTable.of(Stream.of(
+                    FilerFlags.SHARED,
+                    FilerFlags.STANDALONE,
+                    S3_FLAGS,
+                    WEBDAV_FLAGS,
+                    SFTP_FLAGS,
+                    UnsupportedServiceFlags.FILER_FLAGS,
+                    ProcessFlags.ALL)
+            .flatMap(List<Flag>::stream)
+            .toList());
 
     @Override
     public String name() {
@@ -62,8 +70,17 @@ public final class FilerCommand implements ServingCommand {
 
     @Override
     public List<String> commonFlags() {
-        return List.of("master", "defaultStoreDir", "ip", "ip.bind", "port",
-                "filerGroup", "defaultReplicaPlacement", "collection", "maxMB", "s3");
+        return List.of(
+                "master",
+                "defaultStoreDir",
+                "ip",
+                "ip.bind",
+                "port",
+                "filerGroup",
+                "defaultReplicaPlacement",
+                "collection",
+                "maxMB",
+                "s3");
     }
 
     @Override
@@ -94,36 +111,54 @@ public final class FilerCommand implements ServingCommand {
     public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
         ScopedFlags flags = new ScopedFlags(invocation.flags(), "");
         SecuritySettings security = ServerConfiguration.security(configuration, flags.text("whiteList"));
-        HostAddresses hosts = HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
+        HostAddresses hosts =
+                HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
         FilerSettings settings = new FilerSettings(flags, configuration, invocation.context());
         FilerConfig config = settings.config(new FilerSettings.Process(
-                hosts.settings(flags, flags.optionalPort("metricsPort"), security), masters(flags),
+                hosts.settings(flags, flags.optionalPort("metricsPort"), security),
+                masters(flags),
                 directory(invocation, configuration, flags.text("defaultStoreDir")),
-                flags.optionalPort("port.readonly"), flags.text("dataCenter"), flags.text("rack"),
+                flags.optionalPort("port.readonly"),
+                flags.text("dataCenter"),
+                flags.text("rack"),
                 flags.isOn("allowUntrustedRemoteEndpoints")));
         Component filer = FilerNotifications.of(new Component(ROLE, ROLE, new StandbyFiler(config)), configuration);
         List<Component> components = new ArrayList<>(List.of(filer));
         ScopedFlags s3Flags = new ScopedFlags(invocation.flags(), ServerCommand.S3);
         if (flags.isOn("s3")) {
-            S3Config s3 = S3Settings.config(s3Flags, configuration, invocation.context(), hosts.of(s3Flags).settings(s3Flags, 0, security));
+            S3Config s3 = S3Settings.config(
+                    s3Flags,
+                    configuration,
+                    invocation.context(),
+                    hosts.of(s3Flags).settings(s3Flags, 0, security));
             components.add(S3Settings.component(s3, invocation.context().out()));
         }
         if (flags.isOn("webdav")) {
             components.add(WebDavSettings.component(WebDavSettings.config(
-                    new ScopedFlags(invocation.flags(), ServerCommand.WEBDAV), invocation.context(), hosts, security,
+                    new ScopedFlags(invocation.flags(), ServerCommand.WEBDAV),
+                    invocation.context(),
+                    hosts,
+                    security,
                     S3Settings.identities(s3Flags, invocation.context()))));
         }
         if (flags.isOn("sftp")) {
             components.add(SftpSettings.component(SftpSettings.config(
-                    new ScopedFlags(invocation.flags(), ServerCommand.SFTP), invocation.context(), hosts, security,
+                    new ScopedFlags(invocation.flags(), ServerCommand.SFTP),
+                    invocation.context(),
+                    hosts,
+                    security,
                     S3Settings.identities(s3Flags, invocation.context()))));
         }
         return components;
     }
 
-    private static Path directory(Invocation invocation, Configuration configuration, String defaultDirectory) throws StartException {
-        return new MetadataDirectory(invocation.context()).find(
-                configuration, () -> new DirectoryFlags(invocation.context()).prepare("defaultStoreDir", defaultDirectory), defaultDirectory);
+    private static Path directory(Invocation invocation, Configuration configuration, String defaultDirectory)
+            throws StartException {
+        return new MetadataDirectory(invocation.context())
+                .find(
+                        configuration,
+                        () -> new DirectoryFlags(invocation.context()).prepare("defaultStoreDir", defaultDirectory),
+                        defaultDirectory);
     }
 
     private static List<ServerAddress> masters(ScopedFlags flags) throws StartException {

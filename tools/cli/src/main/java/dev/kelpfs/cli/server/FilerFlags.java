@@ -9,13 +9,23 @@ final class FilerFlags {
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 8888, "HTTP port"),
             Flag.integer("port.grpc", 0, "gRPC port; 0 uses the HTTP port plus 10000"),
-            Flag.text("filerGroup", "", "filers in the same group replicate each other's changes; empty for a standalone filer"),
+            Flag.text(
+                    "filerGroup",
+                    "",
+                    "filers in the same group replicate each other's changes; empty for a standalone filer"),
             Flag.text("collection", "", "default collection for files without a bucket or path rule"),
-            Flag.text("defaultReplicaPlacement", "", "default replication, such as 001; empty uses the master's default"),
+            Flag.text(
+                    "defaultReplicaPlacement", "", "default replication, such as 001; empty uses the master's default"),
             Flag.text("disk", "", "default disk type, such as ssd"),
             Flag.integer("maxMB", 4, "split larger files into chunks of this size"),
-            Flag.integer("saveToFilerLimit", 0, "store files smaller than this many bytes inline in the filer instead of on volume servers"),
-            Flag.toggle("encryptVolumeData", false, "encrypt files before sending them to volume servers; the keys are stored in the filer"),
+            Flag.integer(
+                    "saveToFilerLimit",
+                    0,
+                    "store files smaller than this many bytes inline in the filer instead of on volume servers"),
+            Flag.toggle(
+                    "encryptVolumeData",
+                    false,
+                    "encrypt files before sending them to volume servers; the keys are stored in the filer"),
             Flag.integer("dirListLimit", 100_000, "maximum number of entries per directory listing response"),
             Flag.toggle("disableDirListing", false, "disable directory listings over HTTP"),
             Flag.toggle("exposeDirectoryData", true, "expose entry metadata over HTTP"),
@@ -25,9 +35,18 @@ final class FilerFlags {
             Flag.duration("tusSessionExpiry", "24h", "delete resumable uploads that are idle for this long"),
             Flag.toggle("ui.deleteDir", true, "show a button for deleting directories in the web UI"),
             Flag.integer("downloadMaxMBps", 0, "maximum rate per download; 0 for unlimited"),
-            Flag.integer("concurrentUploadLimitMB", 0, "maximum total size of in-flight uploads before new ones wait; 0 for unlimited"),
-            Flag.integer("concurrentFileUploadLimit", 0, "maximum number of in-flight uploads before new ones wait; 0 for unlimited"),
-            Flag.text("localSocket", "", "Unix socket for local HTTP access; defaults to /tmp/seaweedfs-filer-<port>.sock"));
+            Flag.integer(
+                    "concurrentUploadLimitMB",
+                    0,
+                    "maximum total size of in-flight uploads before new ones wait; 0 for unlimited"),
+            Flag.integer(
+                    "concurrentFileUploadLimit",
+                    0,
+                    "maximum number of in-flight uploads before new ones wait; 0 for unlimited"),
+            Flag.text(
+                    "localSocket",
+                    "",
+                    "Unix socket for local HTTP access; defaults to /tmp/seaweedfs-filer-<port>.sock"));
 
     /** Flags specific to {@code weed filer}, in addition to the common server and gateway flags. */
     static final List<Flag> STANDALONE = List.of(

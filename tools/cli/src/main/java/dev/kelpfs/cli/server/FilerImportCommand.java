@@ -57,16 +57,23 @@ public final class FilerImportCommand implements Command {
     public ExitCode run(Invocation invocation) throws StartException {
         ToolRun tool = new ToolRun(invocation, name());
         Path store = new DirectoryFlags(invocation.context())
-                .prepare("defaultStoreDir", invocation.flags().text("defaultStoreDir")).resolve(MetadataDirectory.STORE);
+                .prepare("defaultStoreDir", invocation.flags().text("defaultStoreDir"))
+                .resolve(MetadataDirectory.STORE);
         return tool.run(() -> {
             StoreImport.Result copied;
             try (Progress progress = invocation.progress("copying", "entries")) {
                 copied = StoreImport.run(
-                        LocalPath.of(invocation.flags().text("from")), store, invocation.context().disk().get(), progress::counted);
+                        LocalPath.of(invocation.flags().text("from")),
+                        store,
+                        invocation.context().disk().get(),
+                        progress::counted);
             }
             invocation.context().out().println("copied " + copied.names() + " entries to " + store);
             if (copied.lost() == 0) return true;
-            tool.printMessage(copied.lost() + " files were not copied because their parent directories were never created, so their paths" + " are unknown. If you need them, create those directories with the old filer, move " + store + " aside, and import again");
+            tool.printMessage(copied.lost()
+                    + " files were not copied because their parent directories were never created, so their paths"
+                    + " are unknown. If you need them, create those directories with the old filer, move " + store
+                    + " aside, and import again");
             return false;
         });
     }

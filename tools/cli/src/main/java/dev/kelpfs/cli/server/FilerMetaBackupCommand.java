@@ -7,8 +7,8 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.StoreMigration;
@@ -38,7 +38,8 @@ public final class FilerMetaBackupCommand implements Command {
             Flag.text("filerDir", "/", "filer directory to back up").rejected(PARTIAL_BACKUP),
             Flag.text("includePrefixes", "", "back up only these directories").rejected(PARTIAL_BACKUP),
             Flag.text("excludePrefixes", "", "exclude these directories").rejected(PARTIAL_BACKUP),
-            Flag.toggle("restart", false, "redo the full copy").rejected("way to redo the copy in the same store (use an empty store)")));
+            Flag.toggle("restart", false, "redo the full copy")
+                    .rejected("way to redo the copy in the same store (use an empty store)")));
 
     @Override
     public String name() {
@@ -72,8 +73,10 @@ public final class FilerMetaBackupCommand implements Command {
     @Override
     public ExitCode run(Invocation invocation) throws StartException {
         Path file = LocalPath.of(invocation.flags().text("config"));
-        if (!Files.isRegularFile(file)) throw new StartException("-config must be a file in filer.toml format, got \"" + file + "\"");
-        StoreMigration.Target target = TargetStore.of(invocation.context(), file, invocation.flags().text("defaultStoreDir"));
+        if (!Files.isRegularFile(file))
+            throw new StartException("-config must be a file in filer.toml format, got \"" + file + "\"");
+        StoreMigration.Target target =
+                TargetStore.of(invocation.context(), file, invocation.flags().text("defaultStoreDir"));
         ToolRun tool = new ToolRun(invocation, name());
         return tool.run(() -> follow(invocation, tool, target));
     }
@@ -85,12 +88,19 @@ public final class FilerMetaBackupCommand implements Command {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::printMessage));
-                StoreMigration backup = StoreMigration.open(FilerMigrateCommand.filer(invocation), target, new StoreMigration.Environment(
-                        context.disk().get(), context.clock(), context.ticker(), context.random().get(), channels))) {
+                StoreMigration backup = StoreMigration.open(
+                        FilerMigrateCommand.filer(invocation),
+                        target,
+                        new StoreMigration.Environment(
+                                context.disk().get(),
+                                context.clock(),
+                                context.ticker(),
+                                context.random().get(),
+                                channels))) {
             backup.copy().follow();
             Thread report = Thread.ofVirtual().start(() -> report(context, tool, backup.copy()));
             try {
-                context.signals().install(() -> { });
+                context.signals().install(() -> {});
                 context.signals().awaitStop();
             } finally {
                 report.interrupt();
@@ -121,7 +131,9 @@ public final class FilerMetaBackupCommand implements Command {
     }
 
     private static String text(FollowedFiler status) {
-        String behind = status.getBehindMillis() < 0 ? "initial copy in progress" : status.getBehindMillis() / 1000 + " s behind";
+        String behind = status.getBehindMillis() < 0
+                ? "initial copy in progress"
+                : status.getBehindMillis() / 1000 + " s behind";
         String waiting = status.getProblem().isEmpty() ? "" : "; waiting: " + status.getProblem();
         return behind + ", " + status.getApplied() + " changes applied" + waiting;
     }

@@ -7,8 +7,8 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
@@ -34,7 +34,10 @@ public final class FilerMigrateCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("filer", "localhost:8888", "address of the running source filer"),
             Flag.text("to", "", "directory containing the filer.toml that configures the new store"),
-            Flag.text("defaultStoreDir", ".", "directory for the new store, if filer.toml does not configure a database")));
+            Flag.text(
+                    "defaultStoreDir",
+                    ".",
+                    "directory for the new store, if filer.toml does not configure a database")));
 
     @Override
     public String name() {
@@ -92,7 +95,10 @@ public final class FilerMigrateCommand implements Command {
         if (!Files.isRegularFile(directory.resolve("filer.toml"))) {
             throw new StartException("-to must be a directory that contains a filer.toml, got \"" + directory + "\"");
         }
-        return TargetStore.of(invocation.context(), directory.resolve("filer.toml"), invocation.flags().text("defaultStoreDir"));
+        return TargetStore.of(
+                invocation.context(),
+                directory.resolve("filer.toml"),
+                invocation.flags().text("defaultStoreDir"));
     }
 
     private static boolean migrate(Invocation invocation, ToolRun tool, StoreMigration.Target target)
@@ -103,8 +109,15 @@ public final class FilerMigrateCommand implements Command {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::printMessage));
-                StoreMigration migration = StoreMigration.open(filer(invocation), target, new StoreMigration.Environment(
-                        context.disk().get(), context.clock(), context.ticker(), context.random().get(), channels))) {
+                StoreMigration migration = StoreMigration.open(
+                        filer(invocation),
+                        target,
+                        new StoreMigration.Environment(
+                                context.disk().get(),
+                                context.clock(),
+                                context.ticker(),
+                                context.random().get(),
+                                channels))) {
             MetadataCopy copy = migration.copy();
             try (Progress progress = invocation.progress("copying", "entries")) {
                 Thread poller = Thread.ofVirtual().start(() -> count(context, copy, progress));
@@ -120,9 +133,14 @@ public final class FilerMigrateCommand implements Command {
                 comparison = copy.compare();
             }
             comparison.different().forEach(directory -> context.out().println("differs: " + directory));
-            context.out().println(comparison.different().isEmpty()
-                    ? "all " + comparison.directories() + " directories match. Start a filer with the new filer.toml alongside the old one, and" + " switch clients to it"
-                    : comparison.different().size() + " of " + comparison.directories() + " directories differ; run the command again");
+            context.out()
+                    .println(
+                            comparison.different().isEmpty()
+                                    ? "all " + comparison.directories()
+                                            + " directories match. Start a filer with the new filer.toml alongside the old one, and"
+                                            + " switch clients to it"
+                                    : comparison.different().size() + " of " + comparison.directories()
+                                            + " directories differ; run the command again");
             return comparison.different().isEmpty();
         } catch (ConfigurationException invalid) {
             throw new IOException(invalid.getMessage(), invalid);

@@ -38,9 +38,10 @@ final class FilerNotifications {
         }));
     }
 
-    private static Notifications start(Server server, List<NotificationQueue> queues, ServerEnvironment environment) throws IOException {
-        FilerClient client = FilerClient.connect(FilerClientOptions.of(server.address())
-                .withTls(server.clientTls()));
+    private static Notifications start(Server server, List<NotificationQueue> queues, ServerEnvironment environment)
+            throws IOException {
+        FilerClient client =
+                FilerClient.connect(FilerClientOptions.of(server.address()).withTls(server.clientTls()));
         return Notifications.start(client, queues, environment.clock(), environment.ticker(), environment.random());
     }
 }

@@ -5,9 +5,9 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filer.FilerKeys;
-import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.http.HttpSettings;
 import dev.kelpfs.namespace.rules.DefaultPlacement;
 import dev.kelpfs.remote.EndpointPolicy;
@@ -45,7 +45,12 @@ final class FilerSettings {
      */
     @SuppressWarnings("AvoidCommonTypeNames") // java.lang.Process is not used here.
     record Process(
-            ServerSettings server, List<ServerAddress> masters, Path directory, int readOnlyPort, String dataCenter, String rack,
+            ServerSettings server,
+            List<ServerAddress> masters,
+            Path directory,
+            int readOnlyPort,
+            String dataCenter,
+            String rack,
             boolean allowsAllEndpoints) {}
 
     /**
@@ -57,17 +62,25 @@ final class FilerSettings {
         try {
             Optional<String> database = FilerKeys.database(configuration);
             if (database.isEmpty()) new MetadataDirectory(context).requireNoSeaweedStore(process.directory());
-            FilerConfig config = FilerKeys.apply(configuration, new FilerConfig(
-                    LocalSocketFlag.apply(flags, process.server(), "filer"), process.masters(),
-                    Optional.of(process.directory().resolve(MetadataDirectory.STORE)),
-                    Optional.empty(),
-                    flags.text("filerGroup"),
-                    EntryPath.parse("/buckets"),
-                    new DefaultPlacement(
-                            flags.text("collection"), flags.text("defaultReplicaPlacement"), flags.text("disk"), process.dataCenter(),
-                            process.rack()),
-                    http(process.readOnlyPort()), process.allowsAllEndpoints() ? EndpointPolicy.ANY : EndpointPolicy.CONFIGURED));
-            return database.isEmpty() ? config
+            FilerConfig config = FilerKeys.apply(
+                    configuration,
+                    new FilerConfig(
+                            LocalSocketFlag.apply(flags, process.server(), "filer"),
+                            process.masters(),
+                            Optional.of(process.directory().resolve(MetadataDirectory.STORE)),
+                            Optional.empty(),
+                            flags.text("filerGroup"),
+                            EntryPath.parse("/buckets"),
+                            new DefaultPlacement(
+                                    flags.text("collection"),
+                                    flags.text("defaultReplicaPlacement"),
+                                    flags.text("disk"),
+                                    process.dataCenter(),
+                                    process.rack()),
+                            http(process.readOnlyPort()),
+                            process.allowsAllEndpoints() ? EndpointPolicy.ANY : EndpointPolicy.CONFIGURED));
+            return database.isEmpty()
+                    ? config
                     : config.withDatabase(StoreLibraries.choice(database.get(), configuration, context.files()));
         } catch (IllegalArgumentException | ConfigurationException invalid) {
             throw new StartException(String.valueOf(invalid.getMessage()), invalid);
@@ -81,12 +94,19 @@ final class FilerSettings {
                 flags.isOn("encryptVolumeData"),
                 HttpSettings.DEFAULT.owner(),
                 new HttpSettings.Listing(
-                        flags.integer("dirListLimit", 1, Integer.MAX_VALUE), !flags.isOn("disableDirListing"),
-                        flags.isOn("exposeDirectoryData"), flags.isOn("ui.deleteDir")),
+                        flags.integer("dirListLimit", 1, Integer.MAX_VALUE),
+                        !flags.isOn("disableDirListing"),
+                        flags.isOn("exposeDirectoryData"),
+                        flags.isOn("ui.deleteDir")),
                 false,
-                Arrays.stream(flags.text("allowedOrigins").split(",")).map(String::strip).filter(origin -> !origin.isEmpty()).toList(),
+                Arrays.stream(flags.text("allowedOrigins").split(","))
+                        .map(String::strip)
+                        .filter(origin -> !origin.isEmpty())
+                        .toList(),
                 readOnlyPort == 0 ? OptionalInt.empty() : OptionalInt.of(readOnlyPort),
-                new HttpSettings.Resumable(flags.text("tusBasePath"), (long) flags.integer("tusMaxSizeMB", 1, Integer.MAX_VALUE) << 20,
+                new HttpSettings.Resumable(
+                        flags.text("tusBasePath"),
+                        (long) flags.integer("tusMaxSizeMB", 1, Integer.MAX_VALUE) << 20,
                         flags.duration("tusSessionExpiry")),
                 new HttpSettings.Transfers(
                         flags.integer("concurrentUploadLimitMB", 0, MAX_MEBIBYTES) * MEBIBYTE,

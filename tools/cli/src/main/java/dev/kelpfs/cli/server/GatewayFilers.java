@@ -7,8 +7,10 @@ import java.util.List;
 
 /** The {@code -filer} flag of standalone gateways. */
 final class GatewayFilers {
-    static final Flag FLAG =
-            Flag.text("filer", "localhost:8888", "filers that share a namespace, such as a:8888,b:8888; the first to respond is used");
+    static final Flag FLAG = Flag.text(
+            "filer",
+            "localhost:8888",
+            "filers that share a namespace, such as a:8888,b:8888; the first to respond is used");
 
     private GatewayFilers() {}
 

@@ -44,7 +44,9 @@ record HostAddresses(String advertised, String bind, String metricsBind) {
     /** Applies a component's own {@code ip.bind} override. Its metrics stay on the process-wide address. */
     HostAddresses of(ScopedFlags component) {
         String override = component.text("ip.bind");
-        return override.isEmpty() ? this : new HostAddresses(reachable(override, () -> advertised), override, metricsBind);
+        return override.isEmpty()
+                ? this
+                : new HostAddresses(reachable(override, () -> advertised), override, metricsBind);
     }
 
     /**
@@ -54,7 +56,8 @@ record HostAddresses(String advertised, String bind, String metricsBind) {
      */
     ServerSettings withoutGrpc(ScopedFlags flags, int metricsPort, SecuritySettings security) throws StartException {
         OptionalInt metrics = metricsPort == 0 ? OptionalInt.empty() : OptionalInt.of(metricsPort);
-        return new ServerSettings(advertised, new Listeners(bind, flags.port("port"), 0, metricsBind, metrics), security);
+        return new ServerSettings(
+                advertised, new Listeners(bind, flags.port("port"), 0, metricsBind, metrics), security);
     }
 
     /**
@@ -65,6 +68,7 @@ record HostAddresses(String advertised, String bind, String metricsBind) {
     ServerSettings settings(ScopedFlags flags, int metricsPort, SecuritySettings security) throws StartException {
         int port = flags.port("port");
         OptionalInt metrics = metricsPort == 0 ? OptionalInt.empty() : OptionalInt.of(metricsPort);
-        return new ServerSettings(advertised, new Listeners(bind, port, flags.grpcPort(port), metricsBind, metrics), security);
+        return new ServerSettings(
+                advertised, new Listeners(bind, port, flags.grpcPort(port), metricsBind, metrics), security);
     }
 }

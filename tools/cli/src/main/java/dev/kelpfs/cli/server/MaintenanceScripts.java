@@ -58,13 +58,19 @@ final class MaintenanceScripts implements AutoCloseable {
         this.clock = environment.clock();
         this.ticker = environment.ticker();
         this.random = environment.random();
-        this.task = new PeriodicTask("running master.maintenance.scripts", Thread.ofVirtual().name("kelp-maintenance-scripts").factory(),
-                ticker, Duration.ofMinutes(settings.sleepMinutes()), this::runIfLeader);
+        this.task = new PeriodicTask(
+                "running master.maintenance.scripts",
+                Thread.ofVirtual().name("kelp-maintenance-scripts").factory(),
+                ticker,
+                Duration.ofMinutes(settings.sleepMinutes()),
+                this::runIfLeader);
     }
 
     /** Returns the companions for a master, or none if no scripts are configured. */
     static List<Component.Companion> of(Maintenance settings) {
-        return settings.scripts().isBlank() ? List.of() : List.of((server, environment) -> start(server, settings, environment));
+        return settings.scripts().isBlank()
+                ? List.of()
+                : List.of((server, environment) -> start(server, settings, environment));
     }
 
     static MaintenanceScripts start(Server server, Maintenance settings, ServerEnvironment environment) {
@@ -86,8 +92,10 @@ final class MaintenanceScripts implements AutoCloseable {
 
     private boolean isLeader() {
         try {
-            return MastersGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    .health(HealthRequest.getDefaultInstance()).getLeads();
+            return MastersGrpc.newBlockingStub(channels.to(master))
+                    .withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .health(HealthRequest.getDefaultInstance())
+                    .getLeads();
         } catch (StatusRuntimeException unknown) {
             return false;
         }
@@ -96,8 +104,18 @@ final class MaintenanceScripts implements AutoCloseable {
     private void run() throws InterruptedException {
         PrintStream out = new PrintStream(new LoggedLines(), false, StandardCharsets.UTF_8);
         ShellOptions options = new ShellOptions(List.of(master), Optional.empty(), "", TIMEOUT, tls);
-        ShellContext context = new ShellContext(new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)), out, out, false,
-                Path.of("."), NAME, ticker, Sleeper.sleeping(), new ProgressScreen(out, () -> false, ticker), random, clock);
+        ShellContext context = new ShellContext(
+                new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)),
+                out,
+                out,
+                false,
+                Path.of("."),
+                NAME,
+                ticker,
+                Sleeper.sleeping(),
+                new ProgressScreen(out, () -> false, ticker),
+                random,
+                clock);
         try {
             boolean done = new Shell(options, context, channels).run();
             if (!done) LOG.warn("some commands in master.maintenance.scripts failed; see the preceding log lines");

@@ -18,8 +18,10 @@ import java.util.stream.Stream;
 public final class MasterCommand implements ServingCommand {
     private static final String ROLE = "master";
 
-    private static final FlagTable FLAGS = FlagTable.of(
-            Stream.of(MasterFlags.SHARED, MasterFlags.STANDALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());
+    private static final FlagTable FLAGS =
+            FlagTable.of(Stream.of(MasterFlags.SHARED, MasterFlags.STANDALONE, ProcessFlags.ALL)
+                    .flatMap(List<Flag>::stream)
+                    .toList());
 
     @Override
     public String name() {
@@ -46,8 +48,16 @@ public final class MasterCommand implements ServingCommand {
 
     @Override
     public List<String> commonFlags() {
-        return List.of("mdir", "ip", "ip.bind", "port",
-                "peers", "defaultReplication", "volumeSizeLimitMB", "whiteList", "metricsPort");
+        return List.of(
+                "mdir",
+                "ip",
+                "ip.bind",
+                "port",
+                "peers",
+                "defaultReplication",
+                "volumeSizeLimitMB",
+                "whiteList",
+                "metricsPort");
     }
 
     @Override
@@ -78,10 +88,12 @@ public final class MasterCommand implements ServingCommand {
         ScopedFlags flags = new ScopedFlags(invocation.flags(), "");
         SecuritySettings security = ServerConfiguration.security(configuration, flags.text("whiteList"));
         String directory = MasterKeys.directory(configuration).orElse(flags.text("mdir"));
-        HostAddresses hosts = HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
-        return new MasterSettings(flags, configuration).config(
-                hosts.settings(flags, flags.optionalPort("metricsPort"), security),
-                new DirectoryFlags(invocation.context()).prepare("mdir", directory),
-                !flags.isOn("disableHttp"));
+        HostAddresses hosts =
+                HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
+        return new MasterSettings(flags, configuration)
+                .config(
+                        hosts.settings(flags, flags.optionalPort("metricsPort"), security),
+                        new DirectoryFlags(invocation.context()).prepare("mdir", directory),
+                        !flags.isOn("disableHttp"));
     }
 }

@@ -17,8 +17,14 @@ public final class MasterFollowerCommand implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.integer("port", 9334, "HTTP port"),
             Flag.integer("port.grpc", 0, "gRPC port; 0 uses the HTTP port plus 10000"),
-            Flag.text("ip.bind", "", "host name or address to listen on; defaults to this machine's detected address and localhost"),
-            Flag.text("master", "localhost:9333", "comma-separated masters to follow; one is enough, but listing all is more reliable"),
+            Flag.text(
+                    "ip.bind",
+                    "",
+                    "host name or address to listen on; defaults to this machine's detected address and localhost"),
+            Flag.text(
+                    "master",
+                    "localhost:9333",
+                    "comma-separated masters to follow; one is enough, but listing all is more reliable"),
             Flag.text("masters", "", "deprecated alias for -master")));
 
     @Override
@@ -70,15 +76,18 @@ public final class MasterFollowerCommand implements ServingCommand {
     @Override
     public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
         MasterFollowerConfig config = config(invocation, configuration);
-        return List.of(new Component(name(), "master", context -> MasterFollowerServer.start(config, context.environment())));
+        return List.of(
+                new Component(name(), "master", context -> MasterFollowerServer.start(config, context.environment())));
     }
 
     static MasterFollowerConfig config(Invocation invocation, Configuration configuration) throws StartException {
         ScopedFlags flags = new ScopedFlags(invocation.flags(), "");
-        String ip = HostAddresses.reachable(flags.text("ip.bind"), invocation.context().detectedHost());
+        String ip = HostAddresses.reachable(
+                flags.text("ip.bind"), invocation.context().detectedHost());
         String bind = flags.text("ip.bind").isEmpty() ? ip : flags.text("ip.bind");
         return new MasterFollowerConfig(
-                new HostAddresses(ip, bind, bind).settings(flags, 0, ServerConfiguration.security(configuration, "")), masters(flags));
+                new HostAddresses(ip, bind, bind).settings(flags, 0, ServerConfiguration.security(configuration, "")),
+                masters(flags));
     }
 
     private static List<ServerAddress> masters(ScopedFlags flags) throws StartException {
@@ -86,7 +95,8 @@ public final class MasterFollowerCommand implements ServingCommand {
         String flag = legacy.isEmpty() || flags.isGiven("master") ? "master" : "masters";
         try {
             List<ServerAddress> masters = ServerAddress.parseList(flags.text(flag));
-            if (masters.isEmpty()) throw new StartException("-" + flag + " is empty; expected the host:port of at least one master");
+            if (masters.isEmpty())
+                throw new StartException("-" + flag + " is empty; expected the host:port of at least one master");
             return masters;
         } catch (IllegalArgumentException invalid) {
             throw new StartException("-" + flag + ": " + invalid.getMessage(), invalid);

@@ -44,26 +44,34 @@ final class MasterSettings {
      */
     MasterConfig config(ServerSettings server, Path directory, boolean servesHttp) throws StartException {
         try {
-            return MasterKeys.apply(configuration, new MasterConfig(
-                    server,
-                    servesHttp,
-                    directory,
-                    new PeerSettings(peers(), election(), flags.isOn("raftBootstrap")),
-                    Sequencer.COUNTER,
-                    flags.unsigned("volumeSizeLimitMB", 1, MasterConfig.MAX_VOLUME_SIZE_LIMIT_MIB),
-                    flags.isOn("volumePreallocate"),
-                    replication(),
-                    GrowthSettings.DEFAULT,
-                    new Maintenance(
-                            flags.decimal("garbageThreshold"), flags.integer("maxParallelVacuumPerServer", 1, 1000),
-                            Maintenance.DEFAULT.scripts(), Maintenance.DEFAULT.sleepMinutes(),
-                            new RepairSettings(
-                                    flags.duration("repairAfter"), flags.integer("repairMBps", 0, 1 << 20) * MIB,
-                                    RepairSettings.DEFAULT.parallel()),
-                            new EncodingSettings(
-                                    collections(flags.text("encodeCollections")), flags.integer("encodeFullPercent", 0, 100),
-                                    flags.duration("encodeQuietFor"))),
-                    new PushGateway(flags.text("metrics.address"), flags.integer("metrics.intervalSeconds", 1, 86_400))));
+            return MasterKeys.apply(
+                    configuration,
+                    new MasterConfig(
+                            server,
+                            servesHttp,
+                            directory,
+                            new PeerSettings(peers(), election(), flags.isOn("raftBootstrap")),
+                            Sequencer.COUNTER,
+                            flags.unsigned("volumeSizeLimitMB", 1, MasterConfig.MAX_VOLUME_SIZE_LIMIT_MIB),
+                            flags.isOn("volumePreallocate"),
+                            replication(),
+                            GrowthSettings.DEFAULT,
+                            new Maintenance(
+                                    flags.decimal("garbageThreshold"),
+                                    flags.integer("maxParallelVacuumPerServer", 1, 1000),
+                                    Maintenance.DEFAULT.scripts(),
+                                    Maintenance.DEFAULT.sleepMinutes(),
+                                    new RepairSettings(
+                                            flags.duration("repairAfter"),
+                                            flags.integer("repairMBps", 0, 1 << 20) * MIB,
+                                            RepairSettings.DEFAULT.parallel()),
+                                    new EncodingSettings(
+                                            collections(flags.text("encodeCollections")),
+                                            flags.integer("encodeFullPercent", 0, 100),
+                                            flags.duration("encodeQuietFor"))),
+                            new PushGateway(
+                                    flags.text("metrics.address"),
+                                    flags.integer("metrics.intervalSeconds", 1, 86_400))));
         } catch (IllegalArgumentException | ConfigurationException invalid) {
             throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
@@ -76,7 +84,9 @@ final class MasterSettings {
             if (item.isBlank()) continue;
             int colon = item.lastIndexOf(':');
             String name = (colon < 0 ? item : item.substring(0, colon)).strip();
-            ShardRatio ratio = colon < 0 ? ShardRatio.DEFAULT : ShardRatio.parse(item.substring(colon + 1).strip());
+            ShardRatio ratio = colon < 0
+                    ? ShardRatio.DEFAULT
+                    : ShardRatio.parse(item.substring(colon + 1).strip());
             ratios.put(name.equals("_default") ? "" : name, ratio);
         }
         return ratios;

@@ -61,7 +61,9 @@ final class MetadataDirectory {
         Path store = directory.resolve(STORE);
         Path other = Path.of(fallbackText).resolve(STORE);
         if (!disk.isDirectory(store) && isStore(other)) {
-            throw new StartException("this filer's metadata is in " + other + ", but " + key.get() + " in filer.toml selects " + directory + "; move " + other + " to " + store + ", or remove that key");
+            throw new StartException(
+                    "this filer's metadata is in " + other + ", but " + key.get() + " in filer.toml selects "
+                            + directory + "; move " + other + " to " + store + ", or remove that key");
         }
         return directory;
     }
@@ -77,6 +79,8 @@ final class MetadataDirectory {
         boolean isSeaweedStore = SEAWEED_DATABASES.stream().anyMatch(part -> isStore(directory.resolve(part)));
         if (!isSeaweedStore && !disk.isDirectory(nested)) return;
         Path found = isSeaweedStore ? directory : nested;
-        throw new StartException(found + " contains a SeaweedFS filer's metadata. To import it, run weed filer.import -from=" + found + " -defaultStoreDir=" + directory + "; or move that directory aside to start with an empty namespace");
+        throw new StartException(found
+                + " contains a SeaweedFS filer's metadata. To import it, run weed filer.import -from=" + found
+                + " -defaultStoreDir=" + directory + "; or move that directory aside to start with an empty namespace");
     }
 }

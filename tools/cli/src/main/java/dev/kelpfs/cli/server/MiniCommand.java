@@ -28,8 +28,20 @@ public final class MiniCommand implements ServingCommand {
     private static final int MAX_VOLUME_MEBIBYTES = 1024;
     private static final String VOLUME_SIZE = "master.volumeSizeLimitMB";
     private static final Map<String, String> DEFAULTS = Map.of(
-            "filer", "true", "s3", "true", "webdav", "true", "admin", "true", "dir", ".",
-            "master.peers", "none", "volume.port", "9340");
+            "filer",
+            "true",
+            "s3",
+            "true",
+            "webdav",
+            "true",
+            "admin",
+            "true",
+            "dir",
+            ".",
+            "master.peers",
+            "none",
+            "volume.port",
+            "9340");
     private static final FlagTable FLAGS = FlagTable.of(flagList());
 
     private final ServerCommand server = new ServerCommand();
@@ -39,16 +51,23 @@ public final class MiniCommand implements ServingCommand {
         for (Flag flag : ServerCommand.flagList()) {
             String text = DEFAULTS.get(flag.name());
             if (flag.name().equals("ip")) {
-                flags.add(Flag.text("ip", "", "advertised host name or address; defaults to localhost, which other machines cannot reach"));
+                flags.add(Flag.text(
+                        "ip",
+                        "",
+                        "advertised host name or address; defaults to localhost, which other machines cannot reach"));
             } else if (flag.name().equals(VOLUME_SIZE)) {
-                flags.add(Flag.unsigned(VOLUME_SIZE, 0, "size at which a volume stops accepting new files; 0 derives it from the disk size"));
+                flags.add(Flag.unsigned(
+                        VOLUME_SIZE,
+                        0,
+                        "size at which a volume stops accepting new files; 0 derives it from the disk size"));
             } else {
                 flags.add(text == null ? flag : flag.withDefault(text));
             }
         }
         flags.add(Flag.text("tableBucket", "", "table bucket").rejected("table buckets"));
         flags.add(Flag.toggle("admin.ui", true, "serve the console"));
-        flags.add(Flag.text("admin.master", "", "").rejected("option to point this console at another cluster (see weed admin)"));
+        flags.add(Flag.text("admin.master", "", "")
+                .rejected("option to point this console at another cluster (see weed admin)"));
         return flags;
     }
 
@@ -79,7 +98,8 @@ public final class MiniCommand implements ServingCommand {
 
     @Override
     public List<String> commonFlags() {
-        return List.of("dir", "ip", "ip.bind", "bucket", "s3.port", "s3.config", "filer.port", "master.port", "volume.port");
+        return List.of(
+                "dir", "ip", "ip.bind", "bucket", "s3.port", "s3.config", "filer.port", "master.port", "volume.port");
     }
 
     @Override
@@ -100,19 +120,25 @@ public final class MiniCommand implements ServingCommand {
     @Override
     public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
         FlagValues flags = invocation.flags().withDefaults(machineDefaults(invocation.flags(), invocation.context()));
-        return server.components(new Invocation(invocation.global(), flags, invocation.arguments(), invocation.context()), configuration);
+        return server.components(
+                new Invocation(invocation.global(), flags, invocation.arguments(), invocation.context()),
+                configuration);
     }
 
     /** Returns the defaults that depend on this machine. */
     private static Map<String, String> machineDefaults(FlagValues flags, ProcessContext context) throws StartException {
         Map<String, String> machineDefaults = new HashMap<>();
         if (!flags.isGiven("dir") && isInstallDirectory(context.disk().get())) machineDefaults.put("dir", "data");
-        if (!flags.isGiven("ip") && flags.text("master.ip").isEmpty()) machineDefaults.put("ip", host(flags.text("ip.bind")));
+        if (!flags.isGiven("ip") && flags.text("master.ip").isEmpty())
+            machineDefaults.put("ip", host(flags.text("ip.bind")));
         if (!flags.isOn("admin.ui")) machineDefaults.put("admin", "false");
-        for (String port : List.of("master.port", "volume.port", "filer.port", "s3.port", "webdav.port", "admin.port")) {
-            if (!flags.isGiven(port)) machineDefaults.put(port, Integer.toString(freePort(port, (int) flags.integer(port))));
+        for (String port :
+                List.of("master.port", "volume.port", "filer.port", "s3.port", "webdav.port", "admin.port")) {
+            if (!flags.isGiven(port))
+                machineDefaults.put(port, Integer.toString(freePort(port, (int) flags.integer(port))));
         }
-        if (flags.unsigned(VOLUME_SIZE) == 0) machineDefaults.put(VOLUME_SIZE, Integer.toString(volumeMebibytes(flags, context)));
+        if (flags.unsigned(VOLUME_SIZE) == 0)
+            machineDefaults.put(VOLUME_SIZE, Integer.toString(volumeMebibytes(flags, context)));
         return machineDefaults;
     }
 
@@ -121,7 +147,8 @@ public final class MiniCommand implements ServingCommand {
      * with its files. Data left there by an earlier run stays in use.
      */
     private static boolean isInstallDirectory(Disk disk) {
-        return disk.exists(Path.of("weed")) && (disk.exists(Path.of("pom.xml")) || disk.exists(Path.of("lib", "kelp.jar")))
+        return disk.exists(Path.of("weed"))
+                && (disk.exists(Path.of("pom.xml")) || disk.exists(Path.of("lib", "kelp.jar")))
                 && !disk.exists(Path.of("vol_dir.uuid"));
     }
 
@@ -133,14 +160,16 @@ public final class MiniCommand implements ServingCommand {
 
     /** Returns 1% of the disk size, rounded to a power of two. */
     private static int volumeMebibytes(FlagValues flags, ProcessContext context) throws StartException {
-        Path data = new DirectoryFlags(context).prepareAll("dir", flags.text("dir")).getFirst();
+        Path data =
+                new DirectoryFlags(context).prepareAll("dir", flags.text("dir")).getFirst();
         try {
             long target = (context.disk().get().space(data).totalBytes() >> 20) / 100;
             int size = MIN_VOLUME_MEBIBYTES;
             while (size < target && size < MAX_VOLUME_MEBIBYTES) size *= 2;
             return size;
         } catch (IOException failed) {
-            throw new StartException("failed to determine the disk size for " + data + ": " + failed.getMessage(), failed);
+            throw new StartException(
+                    "failed to determine the disk size for " + data + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -148,7 +177,8 @@ public final class MiniCommand implements ServingCommand {
         for (int port = defaultPort; port < defaultPort + PORT_ATTEMPTS; port++) {
             if (isFree(port) && isFree(port + GRPC_PORT_OFFSET)) return port;
         }
-        throw new StartException("ports " + defaultPort + " to " + (defaultPort + PORT_ATTEMPTS - 1) + " are in use; choose another with -" + flag);
+        throw new StartException("ports " + defaultPort + " to " + (defaultPort + PORT_ATTEMPTS - 1)
+                + " are in use; choose another with -" + flag);
     }
 
     private static boolean isFree(int port) {

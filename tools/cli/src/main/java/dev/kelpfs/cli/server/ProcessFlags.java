@@ -8,10 +8,17 @@ final class ProcessFlags {
     private static final String PROFILING = "profiling flags; use jcmd and Flight Recorder";
 
     static final List<Flag> ALL = List.of(
-            Flag.text("ip", "",
-                    "advertised host name or address; defaults to -ip.bind if that is a specific address," + " otherwise to the detected address"),
+            Flag.text(
+                    "ip",
+                    "",
+                    "advertised host name or address; defaults to -ip.bind if that is a specific address,"
+                            + " otherwise to the detected address"),
             Flag.text("ip.bind", "", "host name or address to listen on; defaults to -ip"),
-            Flag.text("whiteList", "", "addresses and networks that are allowed to write, such as 10.0.0.0/8,127.0.0.1;" + " empty allows all"),
+            Flag.text(
+                    "whiteList",
+                    "",
+                    "addresses and networks that are allowed to write, such as 10.0.0.0/8,127.0.0.1;"
+                            + " empty allows all"),
             Flag.integer("metricsPort", 0, "port for the Prometheus /metrics endpoint; 0 disables it"),
             Flag.text("metricsIp", "", "listen address for the metrics port; defaults to -ip.bind, then -ip"),
             Flag.toggle("debug", false, "enable the profiling port").ignored(PROFILING),

@@ -27,31 +27,71 @@ final class ProcessMetrics {
     private ProcessMetrics() {}
 
     static void register(PrometheusRegistry registry, HttpRuntime http) {
-        gauge(registry, "process_start_time_seconds", "process start time in seconds since the epoch",
-                out -> ProcessHandle.current().info().startInstant()
+        gauge(
+                registry,
+                "process_start_time_seconds",
+                "process start time in seconds since the epoch",
+                out -> ProcessHandle.current()
+                        .info()
+                        .startInstant()
                         .ifPresent(start -> out.call(start.toEpochMilli() / MILLIS_PER_SECOND)));
-        CounterWithCallback.builder().name("process_cpu_seconds_total").help("total CPU time of all threads in seconds")
-                .callback(out -> ProcessHandle.current().info().totalCpuDuration().map(Duration::toMillis)
+        CounterWithCallback.builder()
+                .name("process_cpu_seconds_total")
+                .help("total CPU time of all threads in seconds")
+                .callback(out -> ProcessHandle.current()
+                        .info()
+                        .totalCpuDuration()
+                        .map(Duration::toMillis)
                         .ifPresent(millis -> out.call(millis / MILLIS_PER_SECOND)))
                 .register(registry);
-        gauge(registry, "process_resident_memory_bytes", "resident memory size in bytes", ProcessMetrics::residentMemory);
+        gauge(
+                registry,
+                "process_resident_memory_bytes",
+                "resident memory size in bytes",
+                ProcessMetrics::residentMemory);
         gauge(registry, "process_open_fds", "number of open file descriptors", ProcessMetrics::openFiles);
-        gauge(registry, "jvm_memory_used_bytes", "JVM memory in use", out -> {
-            out.call((double) ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(), "heap");
-            out.call((double) ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage().getUsed(), "nonheap");
-        }, "area");
-        gauge(registry, "kelp_http_buffer_bytes", "direct memory used for request and response buffers",
+        gauge(
+                registry,
+                "jvm_memory_used_bytes",
+                "JVM memory in use",
+                out -> {
+                    out.call(
+                            (double) ManagementFactory.getMemoryMXBean()
+                                    .getHeapMemoryUsage()
+                                    .getUsed(),
+                            "heap");
+                    out.call(
+                            (double) ManagementFactory.getMemoryMXBean()
+                                    .getNonHeapMemoryUsage()
+                                    .getUsed(),
+                            "nonheap");
+                },
+                "area");
+        gauge(
+                registry,
+                "kelp_http_buffer_bytes",
+                "direct memory used for request and response buffers",
                 out -> out.call((double) http.bufferBytes()));
     }
 
     private static void gauge(
-            PrometheusRegistry registry, String name, String help, Consumer<GaugeWithCallback.Callback> values, String... labels) {
-        GaugeWithCallback.builder().name(name).help(help).labelNames(labels).callback(values).register(registry);
+            PrometheusRegistry registry,
+            String name,
+            String help,
+            Consumer<GaugeWithCallback.Callback> values,
+            String... labels) {
+        GaugeWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames(labels)
+                .callback(values)
+                .register(registry);
     }
 
     private static void residentMemory(GaugeWithCallback.Callback out) {
         try (Stream<String> lines = Files.lines(SELF.resolve("status"))) {
-            lines.filter(line -> line.startsWith("VmRSS:")).findFirst()
+            lines.filter(line -> line.startsWith("VmRSS:"))
+                    .findFirst()
                     .ifPresent(line -> out.call(Long.parseLong(line.replaceAll("\\D", "")) * (double) KIB));
         } catch (IOException unsupported) {
             LOG.debug("memory metrics are not available on this system", unsupported);

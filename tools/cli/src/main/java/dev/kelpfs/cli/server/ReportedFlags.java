@@ -15,11 +15,17 @@ final class ReportedFlags {
 
     static ProcessFlags of(String command, Invocation invocation) {
         String process = ProcessHandle.current().pid() + "-"
-                + ProcessHandle.current().info().startInstant().map(start -> Long.toString(start.toEpochMilli())).orElse("0");
+                + ProcessHandle.current()
+                        .info()
+                        .startInstant()
+                        .map(start -> Long.toString(start.toEpochMilli()))
+                        .orElse("0");
         // Both flag sets may contain the options file flag.
-        Stream<ShownFlag> global = invocation.global().shown().stream().filter(flag -> !flag.name().equals(FlagTable.OPTIONS));
+        Stream<ShownFlag> global =
+                invocation.global().shown().stream().filter(flag -> !flag.name().equals(FlagTable.OPTIONS));
         List<ProcessFlags.Value> values = Stream.concat(invocation.flags().shown().stream(), global)
-                .map(flag -> new ProcessFlags.Value(flag.name(), flag.value(), flag.defaultText(), text(flag.origin()))).toList();
+                .map(flag -> new ProcessFlags.Value(flag.name(), flag.value(), flag.defaultText(), text(flag.origin())))
+                .toList();
         return new ProcessFlags(process, KelpVersion.full(), command, values);
     }
 

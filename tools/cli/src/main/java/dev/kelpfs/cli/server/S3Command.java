@@ -14,8 +14,13 @@ import java.util.stream.Stream;
 /** The {@code weed s3} command. Source: docs/protocol/command-line.md, weed s3. */
 public final class S3Command implements ServingCommand {
     private static final FlagTable FLAGS = FlagTable.of(Stream.of(
-                    S3Flags.SHARED.stream().filter(flag -> !flag.name().equals("ip.bind")).toList(), S3Flags.STANDALONE, ProcessFlags.ALL)
-            .flatMap(List<Flag>::stream).toList());
+                    S3Flags.SHARED.stream()
+                            .filter(flag -> !flag.name().equals("ip.bind"))
+                            .toList(),
+                    S3Flags.STANDALONE,
+                    ProcessFlags.ALL)
+            .flatMap(List<Flag>::stream)
+            .toList());
 
     @Override
     public String name() {
@@ -42,8 +47,17 @@ public final class S3Command implements ServingCommand {
 
     @Override
     public List<String> commonFlags() {
-        return List.of("filer", "ip.bind", "port", "config", "domainName",
-                "cert.file", "key.file", "trustedProxies", "auditLogConfig", "metricsPort");
+        return List.of(
+                "filer",
+                "ip.bind",
+                "port",
+                "config",
+                "domainName",
+                "cert.file",
+                "key.file",
+                "trustedProxies",
+                "auditLogConfig",
+                "metricsPort");
     }
 
     @Override
@@ -65,10 +79,15 @@ public final class S3Command implements ServingCommand {
     public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
         ScopedFlags flags = new ScopedFlags(invocation.flags(), "");
         SecuritySettings security = ServerConfiguration.security(configuration, flags.text("whiteList"));
-        HostAddresses hosts = HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
+        HostAddresses hosts =
+                HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
         return List.of(S3Settings.component(
-                S3Settings.config(flags, configuration, invocation.context(),
+                S3Settings.config(
+                        flags,
+                        configuration,
+                        invocation.context(),
                         hosts.settings(flags, flags.optionalPort("metricsPort"), security)),
-                GatewayFilers.of(flags), invocation.context().out()));
+                GatewayFilers.of(flags),
+                invocation.context().out()));
     }
 }

@@ -8,9 +8,9 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.tls.TlsSettings;
 import dev.kelpfs.identity.AccessKey;
-import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity;
+import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.s3.S3Config;
 import dev.kelpfs.s3.S3Keys;
 import dev.kelpfs.s3.S3Server;
@@ -52,7 +52,8 @@ final class S3Settings {
 
     private S3Settings() {}
 
-    static S3Config config(ScopedFlags flags, Configuration configuration, ProcessContext context, ServerSettings server)
+    static S3Config config(
+            ScopedFlags flags, Configuration configuration, ProcessContext context, ServerSettings server)
             throws StartException {
         return new S3Config(LocalSocketFlag.apply(flags, server, "s3"), identities(flags, context))
                 .withHosts(BucketHosts.of(flags.text("domainName")))
@@ -64,28 +65,37 @@ final class S3Settings {
     }
 
     /** Returns the encryption settings. The KMS may also be configured in the identities file, as in SeaweedFS. */
-    private static KeySource encryption(ScopedFlags flags, Configuration configuration, ProcessContext context) throws StartException {
+    private static KeySource encryption(ScopedFlags flags, Configuration configuration, ProcessContext context)
+            throws StartException {
         String path = flags.text("config");
         try {
             KeySource source = S3Keys.encryption(configuration, context.files());
             if (source.service().isPresent() || path.isEmpty()) return source;
-            return source.withService(KmsSection.read(context.files().read(LocalPath.of(path)).orElse("{}"), context.files()));
+            return source.withService(
+                    KmsSection.read(context.files().read(LocalPath.of(path)).orElse("{}"), context.files()));
         } catch (ConfigurationException | IOException invalid) {
             throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
     private static S3Config.Options options(ScopedFlags flags, ProcessContext context) throws StartException {
-        String url = flags.text("externalUrl").isEmpty() ? context.environment().getOrDefault("S3_EXTERNAL_URL", "")
+        String url = flags.text("externalUrl").isEmpty()
+                ? context.environment().getOrDefault("S3_EXTERNAL_URL", "")
                 : flags.text("externalUrl");
         return new S3Config.Options(
-                signedHost(url, "-" + flags.name("externalUrl")), items(flags.text("allowedOrigins")),
-                flags.isOn("allowDeleteBucketNotEmpty"), flags.isOn("autoCreateBucket"), flags.isOn("encryptVolumeData"),
-                fileMode(flags), lifecycleDay(flags),
+                signedHost(url, "-" + flags.name("externalUrl")),
+                items(flags.text("allowedOrigins")),
+                flags.isOn("allowDeleteBucketNotEmpty"),
+                flags.isOn("autoCreateBucket"),
+                flags.isOn("encryptVolumeData"),
+                fileMode(flags),
+                lifecycleDay(flags),
                 new S3Config.Transfers(
-                        flags.integer("concurrentUploadLimitMB", 0, MAX_MIB) * MIB, flags.integer("concurrentFileUploadLimit", 0, MAX_MIB),
+                        flags.integer("concurrentUploadLimitMB", 0, MAX_MIB) * MIB,
+                        flags.integer("concurrentFileUploadLimit", 0, MAX_MIB),
                         Duration.ofSeconds(flags.integer("idleTimeout", 1, MAX_IDLE_SECONDS))),
-                iam(flags), proxies(flags));
+                iam(flags),
+                proxies(flags));
     }
 
     static TrustedProxies proxies(ScopedFlags flags) throws StartException {
@@ -103,7 +113,8 @@ final class S3Settings {
 
     private static Duration lifecycleDay(ScopedFlags flags) throws StartException {
         Duration day = flags.duration("lifecycleDay");
-        if (day.compareTo(MIN_LIFECYCLE_DAY) >= 0 && day.compareTo(LifecycleRun.DAY) <= 0) return day.truncatedTo(ChronoUnit.SECONDS);
+        if (day.compareTo(MIN_LIFECYCLE_DAY) >= 0 && day.compareTo(LifecycleRun.DAY) <= 0)
+            return day.truncatedTo(ChronoUnit.SECONDS);
         throw new StartException("-" + flags.name("lifecycleDay") + " must be between 10s and 24h");
     }
 
@@ -111,7 +122,8 @@ final class S3Settings {
         String mode = flags.text("defaultFileMode");
         if (mode.isEmpty()) return FileModeTree.DEFAULT_MODE;
         if (mode.matches("0*[0-7]{1,3}")) return Integer.parseInt(mode, OCTAL);
-        throw new StartException("-" + flags.name("defaultFileMode") + " must be an octal file mode such as 0644, got " + mode);
+        throw new StartException(
+                "-" + flags.name("defaultFileMode") + " must be an octal file mode such as 0644, got " + mode);
     }
 
     /** Returns a URL's host as clients sign it, omitting the scheme's default port. */
@@ -123,14 +135,19 @@ final class S3Settings {
         } catch (URISyntaxException invalid) {
             throw new StartException(flag + ": " + invalid.getMessage(), invalid);
         }
-        if (parsed.getHost() == null) throw new StartException(flag + " must be a URL such as https://s3.example.com, got " + url);
+        if (parsed.getHost() == null)
+            throw new StartException(flag + " must be a URL such as https://s3.example.com, got " + url);
         int defaultPort = "https".equals(parsed.getScheme()) ? 443 : 80;
-        return parsed.getHost() + (parsed.getPort() < 0 || parsed.getPort() == defaultPort ? "" : ":" + parsed.getPort());
+        return parsed.getHost()
+                + (parsed.getPort() < 0 || parsed.getPort() == defaultPort ? "" : ":" + parsed.getPort());
     }
 
     /** Splits a comma-separated list. */
     static List<String> items(String list) {
-        return Arrays.stream(list.split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
+        return Arrays.stream(list.split(","))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
     }
 
     private static Optional<AuditSettings> audit(ScopedFlags flags, ProcessContext context) throws StartException {
@@ -138,7 +155,9 @@ final class S3Settings {
         if (path.isEmpty()) return Optional.empty();
         String flag = "-" + flags.name("auditLogConfig") + "=" + path;
         try {
-            String json = context.files().read(LocalPath.of(path)).orElseThrow(() -> new StartException(flag + ": no such file"));
+            String json = context.files()
+                    .read(LocalPath.of(path))
+                    .orElseThrow(() -> new StartException(flag + ": no such file"));
             return Optional.of(AuditSettings.parse(json, context.environment().getOrDefault("ENVIRONMENT", "")));
         } catch (IOException | IllegalArgumentException invalid) {
             throw new StartException(flag + ": " + invalid.getMessage(), invalid);
@@ -158,21 +177,25 @@ final class S3Settings {
         return identities.with(new AccessKey(id, secret), Identity.administrator(name));
     }
 
-    private static Optional<S3Config.Https> https(ScopedFlags flags, ProcessContext context, int mainPort) throws StartException {
+    private static Optional<S3Config.Https> https(ScopedFlags flags, ProcessContext context, int mainPort)
+            throws StartException {
         int port = flags.optionalPort("port.https");
         if (flags.text("key.file").isEmpty() && flags.text("cert.file").isEmpty()) {
             if (port == 0) return Optional.empty();
-            throw new StartException("-" + flags.name("port.https") + " requires -" + flags.name("key.file") + " and -" + flags.name("cert.file"));
+            throw new StartException("-" + flags.name("port.https") + " requires -" + flags.name("key.file") + " and -"
+                    + flags.name("cert.file"));
         }
         if (port == mainPort) {
-            throw new StartException("-" + flags.name("port.https") + " and -" + flags.name("port") + " are both " + port + "; omit the former to use TLS on a single port");
+            throw new StartException("-" + flags.name("port.https") + " and -" + flags.name("port") + " are both "
+                    + port + "; omit the former to use TLS on a single port");
         }
         Map<String, String> files = new HashMap<>();
         files.put(Configuration.variable("https.s3.cert"), flags.text("cert.file"));
         files.put(Configuration.variable("https.s3.key"), flags.text("key.file"));
         if (flags.isOn("tlsVerifyClientCert")) {
             if (flags.text("cacert.file").isEmpty()) {
-                throw new StartException("-" + flags.name("tlsVerifyClientCert") + " requires -" + flags.name("cacert.file"));
+                throw new StartException(
+                        "-" + flags.name("tlsVerifyClientCert") + " requires -" + flags.name("cacert.file"));
             }
             files.put(Configuration.variable("https.s3.ca"), flags.text("cacert.file"));
         }
@@ -188,7 +211,8 @@ final class S3Settings {
         if (path.isEmpty()) return Identities.NONE;
         String flag = "-" + flags.name("config") + "=" + path;
         try {
-            String json = context.files().read(LocalPath.of(path))
+            String json = context.files()
+                    .read(LocalPath.of(path))
                     .orElseThrow(() -> new StartException(flag + ": no such file"));
             return Identities.parse(json, name -> context.environment().getOrDefault(name, ""));
         } catch (IOException | IllegalArgumentException invalid) {
@@ -198,7 +222,9 @@ final class S3Settings {
 
     /** Uses the filer in this process, which must start first. */
     static Component component(S3Config config, PrintStream out) {
-        return new Component("S3 gateway", ROLE,
+        return new Component(
+                "S3 gateway",
+                ROLE,
                 context -> started(S3Server.start(config, context.files(), context.environment()), config, out));
     }
 
@@ -208,7 +234,10 @@ final class S3Settings {
      * @param filers the filer addresses
      */
     static Component component(S3Config config, List<ServerAddress> filers, PrintStream out) {
-        return new Component("S3 gateway", ROLE, context -> started(S3Server.start(config, filers, context.environment()), config, out));
+        return new Component(
+                "S3 gateway",
+                ROLE,
+                context -> started(S3Server.start(config, filers, context.environment()), config, out));
     }
 
     /** Prints a newly generated access key to the terminal, not to a persistent log. */
@@ -216,7 +245,7 @@ final class S3Settings {
         AtomicReference<String> nextHeading = new AtomicReference<>("S3 is ready. To use it, paste this:");
         gateway.announceFirstKey(key -> {
             String heading = nextHeading.getAndSet(
-                    "Another gateway started at the same time, and its key takes precedence. Paste this" + " instead:");
+                    "Another gateway started at the same time, and its key takes precedence. Paste this instead:");
             out.print(heading + "\n" + access(key, url(gateway.server(), config)));
             out.flush();
         });

@@ -88,7 +88,9 @@ record ScopedFlags(FlagValues values, String prefix) {
         int port = optionalPort("port.grpc");
         if (port != 0) return port;
         if (httpPort + GRPC_PORT_OFFSET > MAX_PORT) {
-            throw new StartException("-" + name("port") + "=" + httpPort + " is too high for a gRPC port at +10000; choose a port of at most " + (MAX_PORT - GRPC_PORT_OFFSET) + ", or set -" + name("port.grpc"));
+            throw new StartException("-" + name("port") + "=" + httpPort
+                    + " is too high for a gRPC port at +10000; choose a port of at most "
+                    + (MAX_PORT - GRPC_PORT_OFFSET) + ", or set -" + name("port.grpc"));
         }
         return httpPort + GRPC_PORT_OFFSET;
     }

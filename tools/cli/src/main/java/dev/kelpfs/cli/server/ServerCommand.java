@@ -62,8 +62,20 @@ public final class ServerCommand implements ServingCommand {
 
     @Override
     public List<String> commonFlags() {
-        return List.of("dir", "ip", "ip.bind", "s3", "filer", "volume.max",
-                "master.defaultReplication", "master.peers", "master.port", "volume.port", "filer.port", "s3.port", "s3.config");
+        return List.of(
+                "dir",
+                "ip",
+                "ip.bind",
+                "s3",
+                "filer",
+                "volume.max",
+                "master.defaultReplication",
+                "master.peers",
+                "master.port",
+                "volume.port",
+                "filer.port",
+                "s3.port",
+                "s3.config");
     }
 
     @Override
@@ -94,18 +106,28 @@ public final class ServerCommand implements ServingCommand {
         List<Component> components = new ArrayList<>();
         settings.master().map(MasterCommand::component).ifPresent(components::add);
         settings.volume().map(VolumeCommand::component).ifPresent(components::add);
-        Optional<Component> filer = settings.filer().map(config -> new Component("filer", "filer", new StandbyFiler(config)));
+        Optional<Component> filer =
+                settings.filer().map(config -> new Component("filer", "filer", new StandbyFiler(config)));
         if (filer.isPresent()) components.add(FilerNotifications.of(filer.get(), configuration));
         AtomicReference<Optional<URI>> gateway = new AtomicReference<>(Optional.empty());
-        settings.s3().map(config -> S3Settings.component(config, invocation.context().out())
-                .onStarted(started -> gateway.set(Optional.of(URI.create(S3Settings.url(started, config)))))).ifPresent(components::add);
+        settings.s3()
+                .map(config -> S3Settings.component(config, invocation.context().out())
+                        .onStarted(started -> gateway.set(Optional.of(URI.create(S3Settings.url(started, config))))))
+                .ifPresent(components::add);
         settings.webDav().map(WebDavSettings::component).ifPresent(components::add);
         settings.sftp().map(SftpSettings::component).ifPresent(components::add);
         AtomicReference<String> link = new AtomicReference<>("");
-        settings.console(gateway::get).map(config -> AdminSettings.component(config, link::set)).ifPresent(components::add);
+        settings.console(gateway::get)
+                .map(config -> AdminSettings.component(config, link::set))
+                .ifPresent(components::add);
         FlagValues flags = invocation.flags();
         boolean isS3Secure = !flags.text("s3.cert.file").isEmpty() && flags.integer("s3.port.https") == 0;
-        return StartMessage.after(components, isS3Secure, settings.storageLocation(), link::get, invocation.context().out());
+        return StartMessage.after(
+                components,
+                isS3Secure,
+                settings.storageLocation(),
+                link::get,
+                invocation.context().out());
     }
 
     static List<Flag> flagList() {
@@ -113,14 +135,22 @@ public final class ServerCommand implements ServingCommand {
         flags.add(Flag.toggle("master", true, "start the master"));
         flags.add(Flag.toggle("volume", true, "start the volume server"));
         flags.add(Flag.toggle("filer", false, "also start a filer, which provides a file system namespace"));
-        flags.add(Flag.text("dir", "", "data directories, such as /a,/b; defaults to the system's temporary directory"));
-        flags.add(Flag.text("master.dir", "", "directory for the master's state; defaults to the first directory in -dir"));
-        flags.add(Flag.text("master.ip", "",
-                "the master's host name or address as listed in -master.peers;" + " without -ip, the whole process advertises it"));
+        flags.add(
+                Flag.text("dir", "", "data directories, such as /a,/b; defaults to the system's temporary directory"));
+        flags.add(Flag.text(
+                "master.dir", "", "directory for the master's state; defaults to the first directory in -dir"));
+        flags.add(Flag.text(
+                "master.ip",
+                "",
+                "the master's host name or address as listed in -master.peers;"
+                        + " without -ip, the whole process advertises it"));
         flags.add(Flag.text("dataCenter", "", "data center of the volume server"));
         flags.add(Flag.text("rack", "", "rack of the volume server"));
         flags.add(Flag.integer("idleTimeout", 30, "seconds after which an idle connection is closed"));
-        flags.add(Flag.toggle("disableHttp", false, "the master serves clients only over gRPC; status and health checks stay on HTTP"));
+        flags.add(Flag.toggle(
+                "disableHttp",
+                false,
+                "the master serves clients only over gRPC; status and health checks stay on HTTP"));
         MasterFlags.SHARED.forEach(flag -> flags.add(flag.named(MASTER + flag.name())));
         VolumeFlags.SHARED.forEach(flag -> flags.add(flag.named(VOLUME + flag.name())));
         FilerFlags.SHARED.forEach(flag -> {
@@ -131,13 +161,15 @@ public final class ServerCommand implements ServingCommand {
         flags.add(VolumeFlags.UNTRUSTED_ENDPOINTS);
         flags.add(Flag.toggle("s3", false, "start an S3 gateway; implies -filer"));
         S3Flags.SHARED.forEach(flag -> flags.add(flag.named(S3 + flag.name())));
-        flags.add(Flag.text("bucket", "", "buckets to create at startup if missing, such as a,b; defaults to S3_BUCKET"));
+        flags.add(
+                Flag.text("bucket", "", "buckets to create at startup if missing, such as a,b; defaults to S3_BUCKET"));
         flags.add(Flag.toggle("webdav", false, "start a WebDAV server; implies -filer"));
         WebDavFlags.SHARED.forEach(flag -> flags.add(flag.named(WEBDAV + flag.name())));
         flags.add(Flag.toggle("sftp", false, "start an SFTP server; implies -filer"));
         SftpFlags.SHARED.forEach(flag -> flags.add(flag.named(SFTP + flag.name())));
         flags.add(Flag.toggle("admin", false, "start the web admin console; implies -filer"));
-        Stream.concat(AdminFlags.SHARED.stream(), AdminFlags.LOGINS.stream()).forEach(flag -> flags.add(flag.named(ADMIN + flag.name())));
+        Stream.concat(AdminFlags.SHARED.stream(), AdminFlags.LOGINS.stream())
+                .forEach(flag -> flags.add(flag.named(ADMIN + flag.name())));
         flags.addAll(UnsupportedServiceFlags.ALL);
         return flags;
     }

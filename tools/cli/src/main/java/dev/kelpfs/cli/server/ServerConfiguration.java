@@ -30,6 +30,7 @@ final class ServerConfiguration {
     private static final Set<String> CALLED_BY_OTHERS = Set.of("master", "volume", "filer");
     /** Servers that use gRPC only as clients. */
     private static final Set<String> WITHOUT_GRPC = Set.of(WebDavSettings.ROLE, SftpSettings.ROLE, AdminSettings.ROLE);
+
     private static final Duration DEFAULT_REFRESH_INTERVAL = Duration.ofHours(5);
 
     private final ConfigurationLoader loader;
@@ -40,7 +41,11 @@ final class ServerConfiguration {
     private final Duration refreshInterval;
 
     private ServerConfiguration(
-            ConfigurationLoader loader, List<String> files, Configuration initial, TlsSettings tls, Duration refreshInterval) {
+            ConfigurationLoader loader,
+            List<String> files,
+            Configuration initial,
+            TlsSettings tls,
+            Duration refreshInterval) {
         this.loader = loader;
         this.files = files;
         this.initial = initial;
@@ -55,7 +60,8 @@ final class ServerConfiguration {
      * @param roles the process's roles, such as {@code master} and {@code volume}
      * @throws StartException if a file cannot be parsed, or a setting is invalid or requests an unsupported protection
      */
-    static ServerConfiguration read(Invocation invocation, List<String> files, Set<String> roles) throws StartException {
+    static ServerConfiguration read(Invocation invocation, List<String> files, Set<String> roles)
+            throws StartException {
         Map<String, String> environment = invocation.context().environment();
         ConfigurationLoader loader = ConfigurationFiles.of(invocation);
         List<String> names = new ArrayList<>(List.of("security"));
@@ -64,7 +70,10 @@ final class ServerConfiguration {
             Configuration configuration = loader.loadStrict(names, Configuration.of(environment));
             StartupChecks.log(invocation, configuration, roles);
             ServerConfiguration read = new ServerConfiguration(
-                    loader, names, configuration, new TlsSettings(configuration, invocation.context().files()),
+                    loader,
+                    names,
+                    configuration,
+                    new TlsSettings(configuration, invocation.context().files()),
                     refreshInterval(environment.getOrDefault(REFRESH_INTERVAL, "")));
             for (String role : roles) {
                 read.tlsByRole.put(role, read.tlsOf(role));
@@ -93,9 +102,15 @@ final class ServerConfiguration {
      */
     private static void warnAboutMixedHttp(String role, ServerTls tls) {
         if (tls.http().isPresent() && tls.outgoing().tls().isEmpty()) {
-            LOG.warn("https.{}.cert is set but https.client.enabled is not: this server accepts only HTTPS but" + " sends plain HTTP, which peers with the same configuration will reject", role);
+            LOG.warn(
+                    "https.{}.cert is set but https.client.enabled is not: this server accepts only HTTPS but"
+                            + " sends plain HTTP, which peers with the same configuration will reject",
+                    role);
         } else if (tls.http().isEmpty() && tls.outgoing().tls().isPresent()) {
-            LOG.warn("https.client.enabled is set but https.{}.cert is not: this server accepts only plain HTTP," + " but peers with the same configuration send HTTPS", role);
+            LOG.warn(
+                    "https.client.enabled is set but https.{}.cert is not: this server accepts only plain HTTP,"
+                            + " but peers with the same configuration send HTTPS",
+                    role);
         }
     }
 
@@ -119,14 +134,22 @@ final class ServerConfiguration {
      */
     void logUnprotectedPorts(String whiteList) throws StartException {
         List<String> plain = tlsByRole.keySet().stream()
-                .filter(role -> !WITHOUT_GRPC.contains(role) && tls(role).grpc().isEmpty()).sorted().toList();
+                .filter(role -> !WITHOUT_GRPC.contains(role) && tls(role).grpc().isEmpty())
+                .sorted()
+                .toList();
         if (plain.isEmpty()) return;
         SecuritySettings security = security(initial, whiteList);
-        boolean isProtected = !security.clusterKey().isEmpty() || !security.whiteList().isEmpty();
+        boolean isProtected =
+                !security.clusterKey().isEmpty() || !security.whiteList().isEmpty();
         if (isProtected && security.trustsNetwork()) {
-            LOG.warn("grpc.trustNetwork is set: any client that can reach the gRPC ports ({}) can read, modify and" + " delete all files and obtain write tokens without authentication;" + " only volume administration checks the white list. Restrict network access to these ports", String.join(", ", plain));
+            LOG.warn(
+                    "grpc.trustNetwork is set: any client that can reach the gRPC ports ({}) can read, modify and"
+                            + " delete all files and obtain write tokens without authentication;"
+                            + " only volume administration checks the white list. Restrict network access to these ports",
+                    String.join(", ", plain));
         } else if (!isProtected) {
-            LOG.info("no keys, white list or certificates are configured: any client that can reach this process's" + " ports can read, modify and delete all files");
+            LOG.info("no keys, white list or certificates are configured: any client that can reach this process's"
+                    + " ports can read, modify and delete all files");
         }
     }
 

@@ -7,8 +7,8 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.logging.Severity;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.filer.cluster.Cluster;
-import dev.kelpfs.namespace.store.external.DatabaseInUseException;
 import dev.kelpfs.http.HttpRuntime;
+import dev.kelpfs.namespace.store.external.DatabaseInUseException;
 import dev.kelpfs.rpc.ProcessFlags;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.serving.Server;
@@ -50,6 +50,7 @@ final class ServerProcess implements AutoCloseable {
     private final ConfigurationReloader reload;
     /** True if this process can receive SIGHUP. */
     private final boolean receivesHup;
+
     private final Cluster cluster = new Cluster();
     private final Deque<AutoCloseable> companions = new ArrayDeque<>();
     private final AtomicBoolean failed = new AtomicBoolean();
@@ -68,7 +69,11 @@ final class ServerProcess implements AutoCloseable {
      * directories, which takes about as long. {@link #close} shuts them down whether or not a server was started.
      */
     private ServerProcess(
-            ProcessContext context, ServingCommand command, ServerConfiguration configuration, String whiteList, ProcessFlags flags) {
+            ProcessContext context,
+            ServingCommand command,
+            ServerConfiguration configuration,
+            String whiteList,
+            ProcessFlags flags) {
         this.flags = flags;
         this.context = context;
         this.command = command;
@@ -85,7 +90,10 @@ final class ServerProcess implements AutoCloseable {
         ServerConfiguration configuration =
                 ServerConfiguration.read(invocation, command.files(), command.roles(invocation.flags()));
         try (ServerProcess process = new ServerProcess(
-                invocation.context(), command, configuration, command.whiteList(invocation.flags()),
+                invocation.context(),
+                command,
+                configuration,
+                command.whiteList(invocation.flags()),
                 ReportedFlags.of(command.name(), invocation))) {
             // Validate all settings before starting any server, so that a bad flag for the second does not leave files
             // behind from the first.
@@ -99,16 +107,20 @@ final class ServerProcess implements AutoCloseable {
     /** Links the native disk calls, the slowest startup step, while flags and settings are being read. */
     @SuppressWarnings("ReturnValueIgnored") // The supplier is called only to initialize the disk early.
     static void warmUp(ProcessContext context) {
-        Thread.ofPlatform().name("kelp-disk-start").daemon().start(() -> context.disk().get());
+        Thread.ofPlatform()
+                .name("kelp-disk-start")
+                .daemon()
+                .start(() -> context.disk().get());
     }
 
     private static Runtimes runtimes(ProcessContext context) {
-        ExecutorService handlers =
-                Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("kelp-rpc-handler-", 0).factory());
+        ExecutorService handlers = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("kelp-rpc-handler-", 0).factory());
         int httpLoops = Math.clamp(cores(), 1, MAX_HTTP_LOOPS);
         Runtimes created = new Runtimes(
                 HttpRuntime.start(httpLoops, context.clock(), context.ticker()),
-                RpcRuntime.start(Math.min(RPC_LOOPS, cores()), handlers), new PrometheusRegistry());
+                RpcRuntime.start(Math.min(RPC_LOOPS, cores()), handlers),
+                new PrometheusRegistry());
         ProcessMetrics.register(created.metrics(), created.http());
         return created;
     }
@@ -133,13 +145,22 @@ final class ServerProcess implements AutoCloseable {
         if (cluster.members().isEmpty()) announce();
         Runtimes shared = awaitRuntimes();
         ServerEnvironment environment = new ServerEnvironment(
-                context.clock(), context.ticker(), context.random().get(), context.disk().get(),
-                shared.http(), shared.rpc(), shared.metrics(), configuration.tls(component.role()), flags, this::fail);
+                context.clock(),
+                context.ticker(),
+                context.random().get(),
+                context.disk().get(),
+                shared.http(),
+                shared.rpc(),
+                shared.metrics(),
+                configuration.tls(component.role()),
+                flags,
+                this::fail);
         try {
             Optional<Server> server = startWhenFree(component, environment);
             if (server.isEmpty()) return false;
             reload.add(server.get()::updateSecurity, server.get()::reload);
-            for (Component.Companion companion : component.companions()) companions.push(companion.start(server.get(), environment));
+            for (Component.Companion companion : component.companions())
+                companions.push(companion.start(server.get(), environment));
             return true;
         } catch (IOException | IllegalArgumentException failure) {
             String reason = ScopedFlags.rename(String.valueOf(failure.getMessage()), component.role(), command.flags());
@@ -151,12 +172,15 @@ final class ServerProcess implements AutoCloseable {
         String problem = "";
         while (true) {
             try {
-                return Optional.of(cluster.add(component.factory(), () -> environment).server());
+                return Optional.of(
+                        cluster.add(component.factory(), () -> environment).server());
             } catch (IOException failure) {
                 // While on standby, tolerate temporary database outages too.
                 if (problem.isEmpty() && !(failure instanceof DatabaseInUseException)) throw failure;
                 String reason = String.valueOf(failure.getMessage());
-                if (!reason.equals(problem)) LOG.warn("this {} is on standby and will start serving when possible: {}", component.kind(), reason);
+                if (!reason.equals(problem))
+                    LOG.warn(
+                            "this {} is on standby and will start serving when possible: {}", component.kind(), reason);
                 problem = reason;
                 if (isStopRequested()) return Optional.empty();
             }
@@ -179,7 +203,9 @@ final class ServerProcess implements AutoCloseable {
         LOG.info("weed {}: {}, Java {}, {} cores", command.name(), KelpVersion.full(), Runtime.version(), cores());
         configuration.logUnprotectedPorts(whiteList);
         if (!receivesHup) {
-            LOG.warn("SIGHUP is ignored because this server was started with nohup: changes to the white list," + " keys, certificates and new volumes require a restart. Start it with setsid or as a service" + " to reload on SIGHUP");
+            LOG.warn("SIGHUP is ignored because this server was started with nohup: changes to the white list,"
+                    + " keys, certificates and new volumes require a restart. Start it with setsid or as a service"
+                    + " to reload on SIGHUP");
         }
     }
 

@@ -14,8 +14,10 @@ import java.util.stream.Stream;
 
 /** The {@code weed sftp} command. Source: docs/protocol/command-line.md, weed sftp. */
 public final class SftpCommand implements ServingCommand {
-    private static final FlagTable FLAGS = FlagTable.of(
-            Stream.of(SftpFlags.SHARED, SftpFlags.STANDALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());
+    private static final FlagTable FLAGS =
+            FlagTable.of(Stream.of(SftpFlags.SHARED, SftpFlags.STANDALONE, ProcessFlags.ALL)
+                    .flatMap(List<Flag>::stream)
+                    .toList());
 
     @Override
     public String name() {
@@ -59,9 +61,12 @@ public final class SftpCommand implements ServingCommand {
     public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
         ScopedFlags flags = new ScopedFlags(invocation.flags(), "");
         SecuritySettings security = ServerConfiguration.security(configuration, flags.text("whiteList"));
-        HostAddresses hosts = HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
+        HostAddresses hosts =
+                HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
         return List.of(SftpSettings.component(
-                SftpSettings.config(flags, invocation.context(),
+                SftpSettings.config(
+                        flags,
+                        invocation.context(),
                         hosts.withoutGrpc(flags, flags.optionalPort("metricsPort"), security),
                         S3Settings.withEnvironment(Identities.NONE, invocation.context())),
                 GatewayFilers.of(flags)));

@@ -28,7 +28,11 @@ final class SftpSettings {
 
     /** Returns the settings for a server that shares a process with others. */
     static SftpConfig config(
-            ScopedFlags flags, ProcessContext context, HostAddresses hosts, SecuritySettings security, Identities identities)
+            ScopedFlags flags,
+            ProcessContext context,
+            HostAddresses hosts,
+            SecuritySettings security,
+            Identities identities)
             throws StartException {
         return config(flags, context, hosts.withoutGrpc(flags, 0, security), identities);
     }
@@ -38,21 +42,28 @@ final class SftpSettings {
      *
      * @param identities identities from files and the environment
      */
-    static SftpConfig config(
-            ScopedFlags flags, ProcessContext context, ServerSettings server, Identities identities) throws StartException {
+    static SftpConfig config(ScopedFlags flags, ProcessContext context, ServerSettings server, Identities identities)
+            throws StartException {
         String users = flags.text("userStoreFile");
         return new SftpConfig(
-                server, identities, () -> UsersFile.parse(users.isEmpty() ? "[]" : text(context, LocalPath.of(users))),
-                hostKeys(flags, context), authorities(flags, context),
+                server,
+                identities,
+                () -> UsersFile.parse(users.isEmpty() ? "[]" : text(context, LocalPath.of(users))),
+                hostKeys(flags, context),
+                authorities(flags, context),
                 new SftpConfig.Logins(
-                        methods(flags), flags.integer("maxAuthTries", 1, MAX_AUTH_ATTEMPTS), flags.text("bannerMessage"),
-                        flags.duration("loginGraceTime"), flags.duration("clientAliveInterval")));
+                        methods(flags),
+                        flags.integer("maxAuthTries", 1, MAX_AUTH_ATTEMPTS),
+                        flags.text("bannerMessage"),
+                        flags.duration("loginGraceTime"),
+                        flags.duration("clientAliveInterval")));
     }
 
     private static Set<String> methods(ScopedFlags flags) throws StartException {
         Set<String> methods = Set.copyOf(S3Settings.items(flags.text("authMethods")));
         if (!methods.isEmpty() && METHODS.containsAll(methods)) return methods;
-        throw new StartException("-" + flags.name("authMethods") + " must be password, publickey or both, got " + flags.text("authMethods"));
+        throw new StartException("-" + flags.name("authMethods") + " must be password, publickey or both, got "
+                + flags.text("authMethods"));
     }
 
     private static List<HostKeyFile> hostKeys(ScopedFlags flags, ProcessContext context) throws StartException {
@@ -62,7 +73,9 @@ final class SftpSettings {
         try {
             if (!folder.isEmpty()) {
                 // Skip the public keys, which are stored next to the private ones.
-                context.disk().get().list(LocalPath.of(folder)).stream().filter(name -> !name.endsWith(".pub")).sorted()
+                context.disk().get().list(LocalPath.of(folder)).stream()
+                        .filter(name -> !name.endsWith(".pub"))
+                        .sorted()
                         .forEach(name -> files.add(LocalPath.of(folder).resolve(name)));
             }
             List<HostKeyFile> keys = new ArrayList<>();
@@ -77,9 +90,13 @@ final class SftpSettings {
         String file = flags.text("trustedUserCAKeysFile");
         if (file.isEmpty()) return List.of();
         try {
-            return text(context, LocalPath.of(file)).lines().filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
+            return text(context, LocalPath.of(file))
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .toList();
         } catch (IOException unreadable) {
-            throw new StartException("-" + flags.name("trustedUserCAKeysFile") + ": " + unreadable.getMessage(), unreadable);
+            throw new StartException(
+                    "-" + flags.name("trustedUserCAKeysFile") + ": " + unreadable.getMessage(), unreadable);
         }
     }
 

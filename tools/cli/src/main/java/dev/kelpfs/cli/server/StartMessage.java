@@ -31,18 +31,33 @@ final class StartMessage {
      * @param dataLocation where data is stored; empty if there is none
      * @param link the one-time console login link; empty if there is none
      */
-    static List<Component> after(List<Component> components, boolean isS3Secure, String dataLocation, Supplier<String> link, PrintStream out) {
+    static List<Component> after(
+            List<Component> components,
+            boolean isS3Secure,
+            String dataLocation,
+            Supplier<String> link,
+            PrintStream out) {
         StartMessage message = new StartMessage(dataLocation, link, out);
         List<Component> announced = new ArrayList<>();
         for (int i = 0; i < components.size(); i++) {
             boolean isLast = i == components.size() - 1;
             Component component = components.get(i);
-            announced.add(new Component(component.kind(), component.role(), context -> {
-                Server server = component.factory().start(context);
-                boolean isSecure = component.kind().equals("S3 gateway") ? isS3Secure : context.environment().tls().http().isPresent();
-                message.started(component.kind(), (isSecure ? "https://" : "http://") + server.address().http(), isLast);
-                return server;
-            }, component.companions()));
+            announced.add(new Component(
+                    component.kind(),
+                    component.role(),
+                    context -> {
+                        Server server = component.factory().start(context);
+                        boolean isSecure = component.kind().equals("S3 gateway")
+                                ? isS3Secure
+                                : context.environment().tls().http().isPresent();
+                        message.started(
+                                component.kind(),
+                                (isSecure ? "https://" : "http://")
+                                        + server.address().http(),
+                                isLast);
+                        return server;
+                    },
+                    component.companions()));
         }
         return announced;
     }
@@ -55,7 +70,8 @@ final class StartMessage {
             if (addresses.containsKey(each)) out.printf("  %-15s%s%n", name, addresses.get(each));
         });
         if (!dataLocation.isEmpty()) out.printf("  %-15s%s%n", "data", dataLocation);
-        if (!link.get().isEmpty()) out.println("To open the console, use this link within ten minutes:\n  " + link.get());
+        if (!link.get().isEmpty())
+            out.println("To open the console, use this link within ten minutes:\n  " + link.get());
         out.flush();
     }
 

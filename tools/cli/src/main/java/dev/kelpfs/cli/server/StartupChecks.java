@@ -26,7 +26,9 @@ final class StartupChecks {
         List<String> notices = new ArrayList<>(configuration.warnings());
         for (UnsupportedSetting setting : UnsupportedSetting.in(configuration, ConfigurationKeys.ALL, roles)) {
             if (setting.protects()) {
-                throw new StartException(setting.key() + " is set by " + setting.origin() + ", but this release does not support it, and starting anyway would leave unprotected what" + " it is meant to protect; remove it to start without that protection");
+                throw new StartException(setting.key() + " is set by " + setting.origin()
+                        + ", but this release does not support it, and starting anyway would leave unprotected what"
+                        + " it is meant to protect; remove it to start without that protection");
             }
             notices.add(setting.key() + ", set by " + setting.origin() + ", has no effect in this release");
         }

@@ -5,10 +5,10 @@ import dev.kelpfs.core.DriverLibraries;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.TextFileReader;
-import dev.kelpfs.filer.FilerKeys;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.namespace.store.external.DatabaseChoice;
+import dev.kelpfs.filer.FilerKeys;
 import dev.kelpfs.filerstore.StoreSettings;
+import dev.kelpfs.namespace.store.external.DatabaseChoice;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -37,10 +37,13 @@ final class StoreLibraries {
      *
      * @throws ConfigurationException if the jar directory is missing or unreadable
      */
-    static DatabaseChoice choice(String section, Configuration configuration, TextFileReader files) throws ConfigurationException {
-        ClassLoader drivers = section.startsWith(DatabaseChoice.PLUGIN) ? plugins(section, configuration) : DriverLibraries.loader();
+    static DatabaseChoice choice(String section, Configuration configuration, TextFileReader files)
+            throws ConfigurationException {
+        ClassLoader drivers =
+                section.startsWith(DatabaseChoice.PLUGIN) ? plugins(section, configuration) : DriverLibraries.loader();
         Map<EntryPath, DatabaseChoice> others = new LinkedHashMap<>();
-        for (Map.Entry<EntryPath, String> other : FilerKeys.databasesForPaths(configuration).entrySet()) {
+        for (Map.Entry<EntryPath, String> other :
+                FilerKeys.databasesForPaths(configuration).entrySet()) {
             String type = other.getValue().substring(0, other.getValue().indexOf('.'));
             StoreSettings settings = new StoreSettings(type, other.getValue(), configuration, files);
             others.put(other.getKey(), new DatabaseChoice(settings, DriverLibraries.loader()));
@@ -49,9 +52,14 @@ final class StoreLibraries {
     }
 
     private static ClassLoader plugins(String section, Configuration configuration) throws ConfigurationException {
-        Path directory = configuration.file("filer").map(file -> file.resolveSibling(PLUGINS)).orElse(Path.of(PLUGINS));
+        Path directory = configuration
+                .file("filer")
+                .map(file -> file.resolveSibling(PLUGINS))
+                .orElse(Path.of(PLUGINS));
         if (Files.isDirectory(directory)) return loader(directory);
-        throw new ConfigurationException("[" + section + "] requires a store that is not bundled with Kelp; put its jar and its driver jars in " + directory.toAbsolutePath().normalize() + ". See docs/filer-stores.md for how to write one");
+        throw new ConfigurationException(
+                "[" + section + "] requires a store that is not bundled with Kelp; put its jar and its driver jars in "
+                        + directory.toAbsolutePath().normalize() + ". See docs/filer-stores.md for how to write one");
     }
 
     private static ClassLoader loader(Path directory) throws ConfigurationException {

@@ -33,13 +33,24 @@ final class TargetStore {
         Path directory = file.toAbsolutePath().getParent();
         try {
             Configuration configuration = new ConfigurationLoader(
-                    new ConfigurationDirectory(List.of(directory)), context.files(), context.environment(), ConfigurationKeys.ALL)
-                    .loadStrict(List.of(name.substring(0, name.length() - SUFFIX.length())), Configuration.of(context.environment()));
+                            new ConfigurationDirectory(List.of(directory)),
+                            context.files(),
+                            context.environment(),
+                            ConfigurationKeys.ALL)
+                    .loadStrict(
+                            List.of(name.substring(0, name.length() - SUFFIX.length())),
+                            Configuration.of(context.environment()));
             Optional<String> section = FilerKeys.database(configuration);
-            Optional<DatabaseChoice> database = section.isEmpty() ? Optional.empty()
+            Optional<DatabaseChoice> database = section.isEmpty()
+                    ? Optional.empty()
                     : Optional.of(StoreLibraries.choice(section.get(), configuration, context.files()));
-            Path embedded = database.isPresent() ? Path.of(".") : new MetadataDirectory(context).find(
-                    configuration, () -> new DirectoryFlags(context).prepare("defaultStoreDir", defaultStoreDir), defaultStoreDir);
+            Path embedded = database.isPresent()
+                    ? Path.of(".")
+                    : new MetadataDirectory(context)
+                            .find(
+                                    configuration,
+                                    () -> new DirectoryFlags(context).prepare("defaultStoreDir", defaultStoreDir),
+                                    defaultStoreDir);
             return new StoreMigration.Target(embedded.resolve(MetadataDirectory.STORE), database);
         } catch (ConfigurationException invalid) {
             throw new StartException(String.valueOf(invalid.getMessage()), invalid);

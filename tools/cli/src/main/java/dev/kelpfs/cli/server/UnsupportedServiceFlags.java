@@ -25,7 +25,8 @@ final class UnsupportedServiceFlags {
     static final List<Flag> ALL = ROWS.lines().map(UnsupportedServiceFlags::row).toList();
 
     /** Gateway flags, which {@code filer} also accepts. */
-    static final List<Flag> FILER_FLAGS = ALL.stream().filter(flag -> !flag.name().startsWith("mq.")).toList();
+    static final List<Flag> FILER_FLAGS =
+            ALL.stream().filter(flag -> !flag.name().startsWith("mq.")).toList();
 
     private UnsupportedServiceFlags() {}
 
@@ -40,6 +41,7 @@ final class UnsupportedServiceFlags {
             case "int" -> FlagType.INTEGER;
             default -> FlagType.TEXT;
         };
-        return new Flag(cells[0], type, value, help, new FeatureStatus.Ignored(service + "; the service is not started"));
+        return new Flag(
+                cells[0], type, value, help, new FeatureStatus.Ignored(service + "; the service is not started"));
     }
 }

@@ -24,8 +24,11 @@ public final class VolumeCommand implements ServingCommand {
     private static final int MAX_IDLE_SECONDS = 1 << 24;
 
     private static final FlagTable FLAGS = FlagTable.of(Stream.of(
-                    VolumeFlags.SHARED, VolumeFlags.STANDALONE,
-                    List.of(VolumeFlags.UNTRUSTED_ENDPOINTS.ignored("remote storage access from volume servers; filers read remote storage directly")), ProcessFlags.ALL)
+                    VolumeFlags.SHARED,
+                    VolumeFlags.STANDALONE,
+                    List.of(VolumeFlags.UNTRUSTED_ENDPOINTS.ignored(
+                            "remote storage access from volume servers; filers read remote storage directly")),
+                    ProcessFlags.ALL)
             .flatMap(List<Flag>::stream)
             .toList());
 
@@ -53,8 +56,18 @@ public final class VolumeCommand implements ServingCommand {
 
     @Override
     public List<String> commonFlags() {
-        return List.of("dir", "master", "ip", "ip.bind", "port",
-                "max", "dataCenter", "rack", "minFreeSpace", "publicUrl", "metricsPort");
+        return List.of(
+                "dir",
+                "master",
+                "ip",
+                "ip.bind",
+                "port",
+                "max",
+                "dataCenter",
+                "rack",
+                "minFreeSpace",
+                "publicUrl",
+                "metricsPort");
     }
 
     @Override
@@ -85,7 +98,8 @@ public final class VolumeCommand implements ServingCommand {
         ScopedFlags flags = new ScopedFlags(invocation.flags(), "");
         VolumeSettings settings = new VolumeSettings(flags, configuration);
         DirectoryFlags directories = new DirectoryFlags(invocation.context());
-        HostAddresses hosts = HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
+        HostAddresses hosts =
+                HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
         SecuritySettings security = ServerConfiguration.security(configuration, flags.text("whiteList"));
         return settings.config(new VolumeSettings.Process(
                 hosts.settings(flags, flags.optionalPort("metricsPort"), security),
@@ -112,7 +126,8 @@ public final class VolumeCommand implements ServingCommand {
      * Returns the {@code -dir.idx} directory. Logs a warning if the flags request an index type other than the
      * in-memory one.
      */
-    static Optional<Path> indexDirectory(VolumeSettings settings, ScopedFlags flags, DirectoryFlags directories) throws StartException {
+    static Optional<Path> indexDirectory(VolumeSettings settings, ScopedFlags flags, DirectoryFlags directories)
+            throws StartException {
         Optional<String> notice = settings.indexNotice();
         // Not a method reference: the log line would be attributed to the library class.
         if (notice.isPresent()) LoggerFactory.getLogger(VolumeCommand.class).warn(notice.get());

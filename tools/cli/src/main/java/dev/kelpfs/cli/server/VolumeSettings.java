@@ -39,8 +39,14 @@ final class VolumeSettings {
     /** Settings derived from process-wide flags. */
     @SuppressWarnings("AvoidCommonTypeNames") // java.lang.Process is not used here.
     record Process(
-            ServerSettings server, List<ServerAddress> masters, List<Path> directories, Optional<Path> indexDirectory,
-            String dataCenter, String rack, Duration idle, Duration preStop) {}
+            ServerSettings server,
+            List<ServerAddress> masters,
+            List<Path> directories,
+            Optional<Path> indexDirectory,
+            String dataCenter,
+            String rack,
+            Duration idle,
+            Duration preStop) {}
 
     /**
      * Builds the volume server configuration.
@@ -50,22 +56,26 @@ final class VolumeSettings {
     VolumeServerConfig config(Process process) throws StartException {
         checkIndexKind();
         int publicPort = flags.optionalPort("port.public");
-        boolean hasPublicPort = publicPort != 0 && publicPort != process.server().listeners().httpPort();
+        boolean hasPublicPort =
+                publicPort != 0 && publicPort != process.server().listeners().httpPort();
         try {
-            return VolumeServerKeys.apply(configuration, new VolumeServerConfig(
-                    process.server(),
-                    hasPublicPort ? OptionalInt.of(publicPort) : OptionalInt.empty(),
-                    new ServerIdentity(flags.text("id"), flags.text("publicUrl"), process.dataCenter(), process.rack()),
-                    process.masters(),
-                    directories(process.directories()),
-                    process.indexDirectory(),
-                    ReadMode.parse(flags.text("readMode")),
-                    limits(process.idle()),
-                    false,
-                    process.preStop(),
-                    flags.isOn("images.fix.orientation"),
-                    flags.isOn("fsync"),
-                    flags.isOn("warmUp")));
+            return VolumeServerKeys.apply(
+                    configuration,
+                    new VolumeServerConfig(
+                            process.server(),
+                            hasPublicPort ? OptionalInt.of(publicPort) : OptionalInt.empty(),
+                            new ServerIdentity(
+                                    flags.text("id"), flags.text("publicUrl"), process.dataCenter(), process.rack()),
+                            process.masters(),
+                            directories(process.directories()),
+                            process.indexDirectory(),
+                            ReadMode.parse(flags.text("readMode")),
+                            limits(process.idle()),
+                            false,
+                            process.preStop(),
+                            flags.isOn("images.fix.orientation"),
+                            flags.isOn("fsync"),
+                            flags.isOn("warmUp")));
         } catch (IllegalArgumentException | ConfigurationException invalid) {
             throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }

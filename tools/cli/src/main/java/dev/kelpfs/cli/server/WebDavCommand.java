@@ -14,8 +14,10 @@ import java.util.stream.Stream;
 
 /** The {@code weed webdav} command. Source: docs/protocol/command-line.md, weed webdav. */
 public final class WebDavCommand implements ServingCommand {
-    private static final FlagTable FLAGS = FlagTable.of(
-            Stream.of(WebDavFlags.SHARED, WebDavFlags.STANDALONE, ProcessFlags.ALL).flatMap(List<Flag>::stream).toList());
+    private static final FlagTable FLAGS =
+            FlagTable.of(Stream.of(WebDavFlags.SHARED, WebDavFlags.STANDALONE, ProcessFlags.ALL)
+                    .flatMap(List<Flag>::stream)
+                    .toList());
 
     @Override
     public String name() {
@@ -59,9 +61,12 @@ public final class WebDavCommand implements ServingCommand {
     public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
         ScopedFlags flags = new ScopedFlags(invocation.flags(), "");
         SecuritySettings security = ServerConfiguration.security(configuration, flags.text("whiteList"));
-        HostAddresses hosts = HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
+        HostAddresses hosts =
+                HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
         return List.of(WebDavSettings.component(
-                WebDavSettings.config(flags, invocation.context(),
+                WebDavSettings.config(
+                        flags,
+                        invocation.context(),
                         hosts.withoutGrpc(flags, flags.optionalPort("metricsPort"), security),
                         S3Settings.withEnvironment(Identities.NONE, invocation.context())),
                 GatewayFilers.of(flags)));

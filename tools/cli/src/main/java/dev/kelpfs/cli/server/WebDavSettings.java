@@ -29,7 +29,11 @@ final class WebDavSettings {
 
     /** Builds the configuration of a WebDAV server that shares its process with other servers. */
     static WebDavConfig config(
-            ScopedFlags flags, ProcessContext context, HostAddresses hosts, SecuritySettings security, Identities identities)
+            ScopedFlags flags,
+            ProcessContext context,
+            HostAddresses hosts,
+            SecuritySettings security,
+            Identities identities)
             throws StartException {
         return config(flags, context, hosts.withoutGrpc(flags, 0, security), identities);
     }
@@ -39,15 +43,20 @@ final class WebDavSettings {
      *
      * @param identities identities loaded from files and the environment
      */
-    static WebDavConfig config(
-            ScopedFlags flags, ProcessContext context, ServerSettings server, Identities identities) throws StartException {
+    static WebDavConfig config(ScopedFlags flags, ProcessContext context, ServerSettings server, Identities identities)
+            throws StartException {
         requireReplication(flags);
         int chunkMebibytes = flags.integer("maxMB", 1, MAX_MEBIBYTES);
-        WriteSpec.Place place =
-                new WriteSpec.Place(flags.text("collection"), flags.text("replication"), flags.text("disk"), "", "", "");
+        WriteSpec.Place place = new WriteSpec.Place(
+                flags.text("collection"), flags.text("replication"), flags.text("disk"), "", "", "");
         return new WebDavConfig(
-                server, identities, root(flags), https(flags, context), flags.isOn("plainLogin"),
-                new WebDavConfig.Storage(place, flags.isGiven("maxMB") ? chunkMebibytes << 20 : 0), S3Settings.proxies(flags));
+                server,
+                identities,
+                root(flags),
+                https(flags, context),
+                flags.isOn("plainLogin"),
+                new WebDavConfig.Storage(place, flags.isGiven("maxMB") ? chunkMebibytes << 20 : 0),
+                S3Settings.proxies(flags));
     }
 
     private static void requireReplication(ScopedFlags flags) throws StartException {
@@ -70,9 +79,11 @@ final class WebDavSettings {
     private static Optional<TlsSettings> https(ScopedFlags flags, ProcessContext context) throws StartException {
         if (flags.text("key.file").isEmpty() && flags.text("cert.file").isEmpty()) return Optional.empty();
         try {
-            return Optional.of(new TlsSettings(Configuration.of(Map.of(
-                    Configuration.variable("https.webdav.cert"), flags.text("cert.file"),
-                    Configuration.variable("https.webdav.key"), flags.text("key.file"))), context.files()));
+            return Optional.of(new TlsSettings(
+                    Configuration.of(Map.of(
+                            Configuration.variable("https.webdav.cert"), flags.text("cert.file"),
+                            Configuration.variable("https.webdav.key"), flags.text("key.file"))),
+                    context.files()));
         } catch (ConfigurationException invalid) {
             throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }

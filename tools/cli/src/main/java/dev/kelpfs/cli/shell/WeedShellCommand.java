@@ -93,12 +93,26 @@ public final class WeedShellCommand implements Command {
         } catch (ConfigurationException invalid) {
             throw new StartException(String.valueOf(invalid.getMessage()), invalid);
         }
-        boolean interactive = context.terminals().isTerminal(Standard.IN) && context.terminals().isTerminal(Standard.OUT);
-        ShellOptions options = new ShellOptions(masters, filer(invocation, configuration), invocation.flags().text("filerGroup"),
-                TIMEOUT, tls, () -> configuration(invocation, "notification"));
+        boolean interactive = context.terminals().isTerminal(Standard.IN)
+                && context.terminals().isTerminal(Standard.OUT);
+        ShellOptions options = new ShellOptions(
+                masters,
+                filer(invocation, configuration),
+                invocation.flags().text("filerGroup"),
+                TIMEOUT,
+                tls,
+                () -> configuration(invocation, "notification"));
         ShellContext shellContext = new ShellContext(
-                context.in(), context.out(), context.err(), interactive, context.temporaryDirectory().resolve("weed-shell"),
-                context.detectedHost().get(), context.ticker(), Sleeper.sleeping(), context.progress(), new SecureRandom(),
+                context.in(),
+                context.out(),
+                context.err(),
+                interactive,
+                context.temporaryDirectory().resolve("weed-shell"),
+                context.detectedHost().get(),
+                context.ticker(),
+                Sleeper.sleeping(),
+                context.progress(),
+                new SecureRandom(),
                 context.clock());
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
@@ -114,11 +128,15 @@ public final class WeedShellCommand implements Command {
         }
     }
 
-    private static List<ServerAddress> masters(Invocation invocation, Configuration configuration) throws StartException {
+    private static List<ServerAddress> masters(Invocation invocation, Configuration configuration)
+            throws StartException {
         String given = invocation.flags().text("master");
         try {
             String text = given.isEmpty()
-                    ? ShellConfiguration.masters(configuration, invocation.flags().text("cluster")).orElse(DEFAULT_MASTER) : given;
+                    ? ShellConfiguration.masters(
+                                    configuration, invocation.flags().text("cluster"))
+                            .orElse(DEFAULT_MASTER)
+                    : given;
             List<ServerAddress> masters = ServerAddress.parseList(text);
             if (masters.isEmpty()) throw new StartException("-master contains no address, got \"" + text + "\"");
             return masters;
@@ -133,9 +151,11 @@ public final class WeedShellCommand implements Command {
      * Returns the filer given by the flag. The filer in shell.toml is used only if the masters also come from that
      * file.
      */
-    private static Optional<ServerAddress> filer(Invocation invocation, Configuration configuration) throws StartException {
+    private static Optional<ServerAddress> filer(Invocation invocation, Configuration configuration)
+            throws StartException {
         String given = invocation.flags().text("filer");
-        boolean isConfigured = given.isEmpty() && invocation.flags().text("master").isEmpty();
+        boolean isConfigured =
+                given.isEmpty() && invocation.flags().text("master").isEmpty();
         Optional<String> text = isConfigured
                 ? ShellConfiguration.filer(configuration, invocation.flags().text("cluster"))
                 : Optional.of(given).filter(filer -> !filer.isEmpty());
@@ -148,7 +168,8 @@ public final class WeedShellCommand implements Command {
 
     private static Configuration configuration(Invocation invocation, String file) {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of(file));
-        for (String warning : configuration.warnings()) invocation.context().err().println("weed shell: " + warning);
+        for (String warning : configuration.warnings())
+            invocation.context().err().println("weed shell: " + warning);
         return configuration;
     }
 }

@@ -7,8 +7,8 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.configuration.ConfigurationFiles;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.filerclient.FilerClient;
@@ -37,18 +37,29 @@ public final class FilerBackupCommand implements Command {
             Flag.text("filerPath", "/", "directory to back up"),
             Flag.text("filerExcludePaths", "", "comma-separated directories whose contents are excluded"),
             Flag.text("filerExcludeFileNames", "", "comma-separated file name patterns to exclude; supports * and ?"),
-            Flag.text("filerExcludePathPatterns", "", "comma-separated file and directory name patterns to exclude; supports * and ?"),
+            Flag.text(
+                    "filerExcludePathPatterns",
+                    "",
+                    "comma-separated file and directory name patterns to exclude; supports * and ?"),
             Flag.text("filerExcludeFileName", "", "legacy: regular expression for file names to exclude"),
             Flag.toggle("filerProxy", false, "read data through the filer"),
             Flag.toggle("doDeleteFiles", false, "also apply deletions to the backup"),
             Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"),
-            Flag.toggle("initialSnapshot", false, "start over in an empty directory, even if the filer has a backup recorded for it"),
-            Flag.integer("retentionDays", 0, "remove dated directories older than this many days").rejected("cleanup of old dated directories"),
-            Flag.toggle("disableErrorRetry", false, "no effect; failures are always logged and retried without blocking other files"),
+            Flag.toggle(
+                    "initialSnapshot",
+                    false,
+                    "start over in an empty directory, even if the filer has a backup recorded for it"),
+            Flag.integer("retentionDays", 0, "remove dated directories older than this many days")
+                    .rejected("cleanup of old dated directories"),
+            Flag.toggle(
+                    "disableErrorRetry",
+                    false,
+                    "no effect; failures are always logged and retried without blocking other files"),
             Flag.toggle("ignore404Error", true, "no effect; see -disableErrorRetry"),
             Flag.toggle("debug", false, "print changes").ignored("change printing; see filer.meta.tail"));
 
-    private static final FlagTable FLAGS = FlagTable.of(Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
+    private static final FlagTable FLAGS = FlagTable.of(
+            Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
 
     @Override
     public String name() {
@@ -95,9 +106,15 @@ public final class FilerBackupCommand implements Command {
         ProcessContext context = invocation.context();
         Chosen chosen = sink(invocation, tool);
         Backup.Options options = options(invocation.flags(), context, chosen);
-        try (Sink sink = chosen.sink(); FilerClient filer = FilerAccess.await(invocation, tool, "filer");
+        try (Sink sink = chosen.sink();
+                FilerClient filer = FilerAccess.await(invocation, tool, "filer");
                 Backup backup = Backup.start(
-                        filer, sink, options, context.clock(), context.ticker(), context.random().get())) {
+                        filer,
+                        sink,
+                        options,
+                        context.clock(),
+                        context.ticker(),
+                        context.random().get())) {
             return FollowerRun.untilStopped(invocation, tool, List.of(backup.follower()));
         }
     }
@@ -106,29 +123,41 @@ public final class FilerBackupCommand implements Command {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("replication"));
         configuration.warnings().forEach(tool::printMessage);
         try {
-            return SinkSettings.choose(configuration, invocation.context().disk().get(), invocation.context().files());
+            return SinkSettings.choose(
+                    configuration,
+                    invocation.context().disk().get(),
+                    invocation.context().files());
         } catch (ConfigurationException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
         }
     }
 
-    private static Backup.Options options(FlagValues flags, ProcessContext context, Chosen chosen) throws InvalidArgumentsException {
+    private static Backup.Options options(FlagValues flags, ProcessContext context, Chosen chosen)
+            throws InvalidArgumentsException {
         Duration ago = flags.duration("timeAgo");
-        Predicate<String> isExcluded = new NamePatterns(FilerAccess.list(flags, "filerExcludeFileNames")).onName()
+        Predicate<String> isExcluded = new NamePatterns(FilerAccess.list(flags, "filerExcludeFileNames"))
+                .onName()
                 .or(new NamePatterns(FilerAccess.list(flags, "filerExcludePathPatterns")).onAnyPart())
                 .or(nameExpression(flags.text("filerExcludeFileName")));
         return new Backup.Options(
-                FilerAccess.path(flags, "filerPath"), FilerAccess.paths(flags, "filerExcludePaths"), isExcluded,
-                flags.isOn("doDeleteFiles"), chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
+                FilerAccess.path(flags, "filerPath"),
+                FilerAccess.paths(flags, "filerExcludePaths"),
+                isExcluded,
+                flags.isOn("doDeleteFiles"),
+                chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
                 FollowerRun.bytesPerSecond(flags),
-                ago.isZero() ? Optional.empty() : Optional.of(context.clock().instant().minus(ago)), flags.isOn("initialSnapshot"));
+                ago.isZero()
+                        ? Optional.empty()
+                        : Optional.of(context.clock().instant().minus(ago)),
+                flags.isOn("initialSnapshot"));
     }
 
     private static Predicate<String> nameExpression(String text) throws InvalidArgumentsException {
         if (text.isEmpty()) return path -> false;
         try {
             Pattern pattern = Pattern.compile(text);
-            return path -> pattern.matcher(path.substring(path.lastIndexOf('/') + 1)).find();
+            return path ->
+                    pattern.matcher(path.substring(path.lastIndexOf('/') + 1)).find();
         } catch (PatternSyntaxException invalid) {
             throw new InvalidArgumentsException("-filerExcludeFileName: " + invalid.getMessage());
         }

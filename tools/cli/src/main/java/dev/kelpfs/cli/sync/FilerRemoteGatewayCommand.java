@@ -6,8 +6,8 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -26,12 +26,19 @@ public final class FilerRemoteGatewayCommand implements Command {
     private static final List<Flag> OWN_FLAGS = List.of(
             Flag.text("filer", "localhost:8888", "filer address"),
             Flag.text("createBucketAt", "", "remote storage to create buckets in; optional if only one is configured"),
-            Flag.toggle("createBucketWithRandomSuffix", true, "append a random number to remote bucket names to avoid name collisions"),
-            Flag.text("include", "", "comma-separated name patterns of new buckets to mirror; supports * and ?; defaults to all"),
+            Flag.toggle(
+                    "createBucketWithRandomSuffix",
+                    true,
+                    "append a random number to remote bucket names to avoid name collisions"),
+            Flag.text(
+                    "include",
+                    "",
+                    "comma-separated name patterns of new buckets to mirror; supports * and ?; defaults to all"),
             Flag.text("exclude", "", "comma-separated name patterns of new buckets to skip; supports * and ?"),
             Flag.toggle("filerProxy", false, "read data through the filer"),
             Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"));
-    private static final FlagTable FLAGS = FlagTable.of(Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
+    private static final FlagTable FLAGS = FlagTable.of(
+            Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
 
     @Override
     public String name() {
@@ -75,13 +82,25 @@ public final class FilerRemoteGatewayCommand implements Command {
         Duration ago = flags.duration("timeAgo");
         List<String> included = FilerAccess.list(flags, "include");
         Predicate<String> isExcluded = new NamePatterns(FilerAccess.list(flags, "exclude")).onName();
-        Predicate<String> isWanted = (included.isEmpty() ? (Predicate<String>) name -> true : new NamePatterns(included).onName())
+        Predicate<String> isWanted = (included.isEmpty()
+                        ? (Predicate<String>) name -> true
+                        : new NamePatterns(included).onName())
                 .and(isExcluded.negate());
         BucketGateway.Options options = new BucketGateway.Options(
-                flags.text("createBucketAt"), flags.isOn("createBucketWithRandomSuffix"), isWanted, FollowerRun.bytesPerSecond(flags),
-                ago.isZero() ? Optional.empty() : Optional.of(context.clock().instant().minus(ago)));
+                flags.text("createBucketAt"),
+                flags.isOn("createBucketWithRandomSuffix"),
+                isWanted,
+                FollowerRun.bytesPerSecond(flags),
+                ago.isZero()
+                        ? Optional.empty()
+                        : Optional.of(context.clock().instant().minus(ago)));
         try (FilerClient filer = FilerAccess.await(invocation, tool, "filer");
-                BucketGateway gateway = BucketGateway.start(filer, options, context.clock(), context.ticker(), context.random().get())) {
+                BucketGateway gateway = BucketGateway.start(
+                        filer,
+                        options,
+                        context.clock(),
+                        context.ticker(),
+                        context.random().get())) {
             return FollowerRun.untilStopped(invocation, tool, List.of(gateway.follower()));
         }
     }

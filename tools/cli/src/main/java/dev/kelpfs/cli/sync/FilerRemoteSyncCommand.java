@@ -6,8 +6,8 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -30,7 +30,8 @@ public final class FilerRemoteSyncCommand implements Command {
             Flag.toggle("filerProxy", false, "read data through the filer"),
             Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"));
 
-    private static final FlagTable FLAGS = FlagTable.of(Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
+    private static final FlagTable FLAGS = FlagTable.of(
+            Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
 
     @Override
     public String name() {
@@ -67,14 +68,22 @@ public final class FilerRemoteSyncCommand implements Command {
         return tool.run(() -> writeBack(invocation, tool));
     }
 
-    private static boolean writeBack(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static boolean writeBack(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
         Duration ago = invocation.flags().duration("timeAgo");
-        Optional<Instant> from = ago.isZero() ? Optional.empty() : Optional.of(context.clock().instant().minus(ago));
+        Optional<Instant> from = ago.isZero()
+                ? Optional.empty()
+                : Optional.of(context.clock().instant().minus(ago));
         try (FilerClient filer = FilerAccess.await(invocation, tool, "filer");
                 WriteBack writeBack = WriteBack.start(
-                        filer, FilerAccess.path(invocation.flags(), "dir"), FollowerRun.bytesPerSecond(invocation.flags()), from,
-                        context.clock(), context.ticker(), context.random().get())) {
+                        filer,
+                        FilerAccess.path(invocation.flags(), "dir"),
+                        FollowerRun.bytesPerSecond(invocation.flags()),
+                        from,
+                        context.clock(),
+                        context.ticker(),
+                        context.random().get())) {
             Thread.startVirtualThread(() -> stopWhenUnmounted(context, tool, writeBack));
             return FollowerRun.untilStopped(invocation, tool, List.of(writeBack.follower()));
         }

@@ -6,8 +6,8 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.configuration.ConfigurationFiles;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
@@ -65,22 +65,34 @@ public final class FilerReplicateCommand implements Command {
         return tool.run(() -> replicate(invocation, tool));
     }
 
-    private static boolean replicate(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static boolean replicate(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("replication", "notification"));
         configuration.warnings().forEach(tool::printMessage);
         try {
             ServerAddress source = source(configuration);
-            Chosen chosen = SinkSettings.choose(configuration, invocation.context().disk().get(), invocation.context().files());
+            Chosen chosen = SinkSettings.choose(
+                    configuration,
+                    invocation.context().disk().get(),
+                    invocation.context().files());
             String directory = configuration.text(SOURCE + ".directory", "/");
-            if (!directory.startsWith("/")) throw new ConfigurationException(SOURCE + ".directory must start with /, got " + directory);
+            if (!directory.startsWith("/"))
+                throw new ConfigurationException(SOURCE + ".directory must start with /, got " + directory);
             Backup.Options options = new Backup.Options(
-                    directory, configuration.texts(SOURCE + ".excludeDirectories"), path -> false, true,
+                    directory,
+                    configuration.texts(SOURCE + ".excludeDirectories"),
+                    path -> false,
+                    true,
                     chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
-                    FollowerRun.bytesPerSecond(invocation.flags()), Optional.empty(), false);
+                    FollowerRun.bytesPerSecond(invocation.flags()),
+                    Optional.empty(),
+                    false);
             try (Sink sink = chosen.sink();
-                    ChangeQueue queue = NotificationSettings.openSource(configuration, "filer.replicate " + sink.address());
+                    ChangeQueue queue =
+                            NotificationSettings.openSource(configuration, "filer.replicate " + sink.address());
                     FilerClient filer = FilerAccess.await(invocation, tool, List.of(source));
-                    QueueFollower follower = Backup.startFromQueue(filer, queue, sink, options, invocation.context().ticker())) {
+                    QueueFollower follower = Backup.startFromQueue(
+                            filer, queue, sink, options, invocation.context().ticker())) {
                 return FollowerRun.untilStopped(invocation, tool, List.of(follower));
             }
         } catch (ConfigurationException invalid) {
@@ -97,10 +109,13 @@ public final class FilerReplicateCommand implements Command {
             if (colon < 1) throw new IllegalArgumentException("missing port");
             if (ports.contains(".")) return ServerAddress.parse(text);
             int port = Integer.parseInt(ports);
-            return ServerAddress.parse(text.substring(0, colon) + ":" + (port > GRPC_PORT_OFFSET ? port - GRPC_PORT_OFFSET : port) + "." + port);
+            return ServerAddress.parse(text.substring(0, colon) + ":"
+                    + (port > GRPC_PORT_OFFSET ? port - GRPC_PORT_OFFSET : port) + "." + port);
         } catch (IllegalArgumentException invalid) {
             throw new ConfigurationException(
-                    SOURCE + ".grpcAddress must be the filer's gRPC address, e.g. localhost:18888, got \"" + text + "\"", invalid);
+                    SOURCE + ".grpcAddress must be the filer's gRPC address, e.g. localhost:18888, got \"" + text
+                            + "\"",
+                    invalid);
         }
     }
 }

@@ -6,8 +6,8 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
@@ -26,7 +26,8 @@ import java.util.Optional;
 public final class FilerSyncCommand implements Command {
     private static final int MAX_CONCURRENCY = 1024;
     private static final int DEFAULT_CONCURRENCY = 32;
-    private static final String PLACEMENT = "placement options for this command; use filer storage rules (fs.configure)";
+    private static final String PLACEMENT =
+            "placement options for this command; use filer storage rules (fs.configure)";
 
     private static final FlagTable FLAGS = FlagTable.of(allFlags());
 
@@ -35,8 +36,10 @@ public final class FilerSyncCommand implements Command {
                 Flag.text("a", "", "filer address of cluster A"),
                 Flag.text("b", "", "filer address of cluster B"),
                 Flag.toggle("isActivePassive", false, "replicate one way only, from A to B"),
-                Flag.integer("concurrency", DEFAULT_CONCURRENCY, "number of changes to apply in parallel, per direction"),
-                Flag.integer("chunkConcurrency", DEFAULT_CONCURRENCY, "number of chunks to copy in parallel, per direction"),
+                Flag.integer(
+                        "concurrency", DEFAULT_CONCURRENCY, "number of changes to apply in parallel, per direction"),
+                Flag.integer(
+                        "chunkConcurrency", DEFAULT_CONCURRENCY, "number of chunks to copy in parallel, per direction"),
                 Flag.toggle("debug", false, "profiling").ignored("HTTP profiling"),
                 Flag.integer("debug.port", 6060, "profiling port").ignored("HTTP profiling"),
                 Flag.text("cpuprofile", "", "CPU profile output file").ignored("Go profiles"),
@@ -46,16 +49,28 @@ public final class FilerSyncCommand implements Command {
             String name = side.toUpperCase(Locale.ROOT);
             flags.addAll(List.of(
                     Flag.text(side + ".path", "/", "directory to sync on " + name),
-                    Flag.text(side + ".excludePaths", "", "comma-separated directories on " + name + " whose contents are excluded"),
-                    Flag.integer(side + ".fromTsMs", 0, "replay changes on " + name + " starting at this time, in ms since the epoch"),
+                    Flag.text(
+                            side + ".excludePaths",
+                            "",
+                            "comma-separated directories on " + name + " whose contents are excluded"),
+                    Flag.integer(
+                            side + ".fromTsMs",
+                            0,
+                            "replay changes on " + name + " starting at this time, in ms since the epoch"),
                     Flag.toggle(side + ".doDeleteFiles", true, "apply deletions from the other cluster to " + name),
-                    Flag.text(side + ".security", "", "security.toml for " + name).rejected("per-cluster certificates"),
+                    Flag.text(side + ".security", "", "security.toml for " + name)
+                            .rejected("per-cluster certificates"),
                     Flag.toggle(side + ".filerProxy", false, "read and write data on " + name + " through its filer"),
-                    Flag.toggle(side + ".debug", false, "print changes on " + name).ignored("change printing; see filer.meta.tail"),
-                    Flag.text(side + ".replication", "", "replication for data written to " + name).rejected(PLACEMENT),
-                    Flag.text(side + ".collection", "", "collection for data written to " + name).rejected(PLACEMENT),
-                    Flag.integer(side + ".ttlSec", 0, "TTL for data written to " + name).rejected(PLACEMENT),
-                    Flag.text(side + ".disk", "", "disk type for data written to " + name).rejected(PLACEMENT)));
+                    Flag.toggle(side + ".debug", false, "print changes on " + name)
+                            .ignored("change printing; see filer.meta.tail"),
+                    Flag.text(side + ".replication", "", "replication for data written to " + name)
+                            .rejected(PLACEMENT),
+                    Flag.text(side + ".collection", "", "collection for data written to " + name)
+                            .rejected(PLACEMENT),
+                    Flag.integer(side + ".ttlSec", 0, "TTL for data written to " + name)
+                            .rejected(PLACEMENT),
+                    Flag.text(side + ".disk", "", "disk type for data written to " + name)
+                            .rejected(PLACEMENT)));
         }
         return flags;
     }
@@ -103,10 +118,16 @@ public final class FilerSyncCommand implements Command {
         try (FilerClient a = FilerAccess.await(invocation, tool, "a");
                 FilerClient b = FilerAccess.await(invocation, tool, "b");
                 ClusterSync sync = ClusterSync.start(
-                        side(flags, "a", a), side(flags, "b", b), !flags.isOn("isActivePassive"),
+                        side(flags, "a", a),
+                        side(flags, "b", b),
+                        !flags.isOn("isActivePassive"),
                         new Limits(
-                                parallel(flags, "concurrency"), parallel(flags, "chunkConcurrency"), FollowerRun.bytesPerSecond(flags)),
-                        context.clock(), context.ticker(), context.random().get())) {
+                                parallel(flags, "concurrency"),
+                                parallel(flags, "chunkConcurrency"),
+                                FollowerRun.bytesPerSecond(flags)),
+                        context.clock(),
+                        context.ticker(),
+                        context.random().get())) {
             return FollowerRun.untilStopped(invocation, tool, sync.followers());
         }
     }
@@ -114,8 +135,12 @@ public final class FilerSyncCommand implements Command {
     private static Side side(FlagValues flags, String side, FilerClient filer) throws InvalidArgumentsException {
         long fromMillis = flags.integer(side + ".fromTsMs");
         return new Side(
-                flags.text(side), filer, FilerAccess.path(flags, side + ".path"), FilerAccess.paths(flags, side + ".excludePaths"),
-                flags.isOn(side + ".doDeleteFiles"), fromMillis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(fromMillis)));
+                flags.text(side),
+                filer,
+                FilerAccess.path(flags, side + ".path"),
+                FilerAccess.paths(flags, side + ".excludePaths"),
+                flags.isOn(side + ".doDeleteFiles"),
+                fromMillis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(fromMillis)));
     }
 
     private static int parallel(FlagValues flags, String flag) {

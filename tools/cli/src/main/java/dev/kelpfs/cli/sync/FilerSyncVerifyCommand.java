@@ -6,8 +6,8 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
@@ -94,8 +94,11 @@ public final class FilerSyncVerifyCommand implements Command {
         boolean isJson = flags.isOn("jsonOutput");
         PrintStream out = invocation.context().out();
         Duration minAge = flags.duration("modifiedTimeAgo");
-        long newest = minAge.isZero() ? Long.MAX_VALUE : invocation.context().clock().instant().minus(minAge).getEpochSecond();
-        try (FilerClient a = FilerAccess.connect(invocation, tool, "a"); FilerClient b = FilerAccess.connect(invocation, tool, "b")) {
+        long newest = minAge.isZero()
+                ? Long.MAX_VALUE
+                : invocation.context().clock().instant().minus(minAge).getEpochSecond();
+        try (FilerClient a = FilerAccess.connect(invocation, tool, "a");
+                FilerClient b = FilerAccess.connect(invocation, tool, "b")) {
             Side sideA = new Side(a, FilerAccess.path(flags, "a.path"));
             Side sideB = new Side(b, FilerAccess.path(flags, "b.path"));
             boolean repairs = flags.isOn("repair");
@@ -104,11 +107,13 @@ public final class FilerSyncVerifyCommand implements Command {
                 out.println(isJson ? json(difference) : text(difference));
                 if (repairs && found.size() < VerificationRepair.MAX_PATHS) found.add(difference);
             };
-            Summary summary = compare(invocation, new Verification(sideA, sideB, flags.isOn("isActivePassive"), newest, report));
+            Summary summary =
+                    compare(invocation, new Verification(sideA, sideB, flags.isOn("isActivePassive"), newest, report));
             out.println(isJson ? json(summary) : text(summary));
             if (summary.isEqual() || !repairs) return summary.isEqual();
             new VerificationRepair(invocation, tool, sideA, sideB).repair(List.copyOf(found));
-            summary = compare(invocation, new Verification(sideA, sideB, flags.isOn("isActivePassive"), newest, report));
+            summary =
+                    compare(invocation, new Verification(sideA, sideB, flags.isOn("isActivePassive"), newest, report));
             out.println(isJson ? json(summary) : text(summary));
             return summary.isEqual();
         }
@@ -128,37 +133,51 @@ public final class FilerSyncVerifyCommand implements Command {
 
     private static String describe(Entry entry) {
         if (entry.getIsDirectory()) return "(directory)";
-        return "(size=" + Difference.size(entry) + ", etag=" + EntryContent.etag(entry).orElse("") + ")";
+        return "(size=" + Difference.size(entry) + ", etag="
+                + EntryContent.etag(entry).orElse("") + ")";
     }
 
     private static String text(Summary summary) {
-        StringBuilder text = new StringBuilder("Summary: " + summary.directories() + " directories and " + summary.files() + " files exist on both sides");
+        StringBuilder text = new StringBuilder("Summary: " + summary.directories() + " directories and "
+                + summary.files() + " files exist on both sides");
         if (summary.recent() > 0) text.append(", ").append(summary.recent()).append(" recently modified files skipped");
-        for (Kind kind : Kind.values()) text.append(", ").append(kind).append(' ').append(count(summary, kind));
+        for (Kind kind : Kind.values())
+            text.append(", ").append(kind).append(' ').append(count(summary, kind));
         return text.toString();
     }
 
     private static String json(Difference difference) {
         return JsonObject.of(json -> {
-            json.put("type", difference.kind().toString()).put("path", difference.path())
-                    .put("isDirectory", difference.a().or(difference::b).orElseThrow().getIsDirectory());
+            json.put("type", difference.kind().toString())
+                    .put("path", difference.path())
+                    .put(
+                            "isDirectory",
+                            difference.a().or(difference::b).orElseThrow().getIsDirectory());
             difference.a().ifPresent(entry -> json.raw("a", side(entry)));
             difference.b().ifPresent(entry -> json.raw("b", side(entry)));
         });
     }
 
     private static String side(Entry entry) {
-        return JsonObject.of(json -> json.put("size", Difference.size(entry)).put("mtime", entry.getAttributes().getMtime())
+        return JsonObject.of(json -> json.put("size", Difference.size(entry))
+                .put("mtime", entry.getAttributes().getMtime())
                 .put("etag", EntryContent.etag(entry).orElse("")));
     }
 
     private static String json(Summary summary) {
-        return JsonObject.of(json -> json
-                .put("type", "SUMMARY").put("directories", summary.directories()).put("files", summary.files())
+        return JsonObject.of(json -> json.put("type", "SUMMARY")
+                .put("directories", summary.directories())
+                .put("files", summary.files())
                 .put("skippedRecent", summary.recent())
-                .put("missing", count(summary, Kind.MISSING)).put("sizeMismatch", count(summary, Kind.SIZE_MISMATCH))
-                .put("etagMismatch", count(summary, Kind.ETAG_MISMATCH)).put("onlyInB", count(summary, Kind.ONLY_IN_B))
-                .put("totalErrors", summary.differences().values().stream().mapToLong(Long::longValue).sum()));
+                .put("missing", count(summary, Kind.MISSING))
+                .put("sizeMismatch", count(summary, Kind.SIZE_MISMATCH))
+                .put("etagMismatch", count(summary, Kind.ETAG_MISMATCH))
+                .put("onlyInB", count(summary, Kind.ONLY_IN_B))
+                .put(
+                        "totalErrors",
+                        summary.differences().values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum()));
     }
 
     private static long count(Summary summary, Kind kind) {

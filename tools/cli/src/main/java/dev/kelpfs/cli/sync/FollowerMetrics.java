@@ -22,24 +22,50 @@ public final class FollowerMetrics {
 
     public static void register(PrometheusRegistry registry, Supplier<List<FollowerStatus>> followers) {
         FollowerMetrics metrics = new FollowerMetrics(registry, followers);
-        CounterWithCallback.builder().name("kelp_sync_applied_total").help("changes applied to the target").labelNames("source", "target")
-                .callback(out -> followers.get().forEach(each -> out.call((double) each.applied(), each.source(), each.target())))
+        CounterWithCallback.builder()
+                .name("kelp_sync_applied_total")
+                .help("changes applied to the target")
+                .labelNames("source", "target")
+                .callback(out -> followers
+                        .get()
+                        .forEach(each -> out.call((double) each.applied(), each.source(), each.target())))
                 .register(registry);
         metrics.gauge("kelp_sync_pending", "changes read but not yet applied", FollowerStatus::pending);
-        metrics.gauge("kelp_sync_failed_paths", "paths whose last change failed and is being retried", FollowerStatus::failed);
-        metrics.gauge("kelp_sync_lag_seconds", "age of the oldest unapplied change",
+        metrics.gauge(
+                "kelp_sync_failed_paths",
+                "paths whose last change failed and is being retried",
+                FollowerStatus::failed);
+        metrics.gauge(
+                "kelp_sync_lag_seconds",
+                "age of the oldest unapplied change",
                 status -> status.lag().toNanos() / NANOS_PER_SECOND);
-        metrics.gauge("kelp_sync_waits", "1 while the source or target is unavailable", status -> status.problem().isEmpty() ? 0 : 1);
-        GaugeWithCallback.builder().name("SeaweedFS_filerSync_sync_offset").help("timestamp up to which changes have been applied, in nanoseconds")
+        metrics.gauge(
+                "kelp_sync_waits",
+                "1 while the source or target is unavailable",
+                status -> status.problem().isEmpty() ? 0 : 1);
+        GaugeWithCallback.builder()
+                .name("SeaweedFS_filerSync_sync_offset")
+                .help("timestamp up to which changes have been applied, in nanoseconds")
                 .labelNames("sourceFiler", "targetFiler", "clientName", "path")
-                .callback(out -> followers.get().forEach(each ->
-                        out.call((double) each.offsetNanos(), each.source(), each.target(), each.clientName(), each.directory())))
+                .callback(out -> followers
+                        .get()
+                        .forEach(each -> out.call(
+                                (double) each.offsetNanos(),
+                                each.source(),
+                                each.target(),
+                                each.clientName(),
+                                each.directory())))
                 .register(registry);
     }
 
     private void gauge(String name, String help, ToDoubleFunction<FollowerStatus> value) {
-        GaugeWithCallback.builder().name(name).help(help).labelNames("source", "target")
-                .callback(out -> followers.get().forEach(each -> out.call(value.applyAsDouble(each), each.source(), each.target())))
+        GaugeWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames("source", "target")
+                .callback(out -> followers
+                        .get()
+                        .forEach(each -> out.call(value.applyAsDouble(each), each.source(), each.target())))
                 .register(registry);
     }
 }

@@ -6,10 +6,10 @@ import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.follow.FollowerStatus;
 import dev.kelpfs.sync.follow.ReportFiles;
-import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
@@ -27,6 +27,7 @@ final class FollowerReports {
     private static final int FILE_MODE = 0600;
     /** Interval between polls of the desired state. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
     private static final int POLLS_PER_REPORT = (int) (ReportFiles.PERIOD.toSeconds() / POLL_INTERVAL.toSeconds());
 
     private final Invocation invocation;
@@ -95,9 +96,19 @@ final class FollowerReports {
     private void report(FollowerStatus status, FilerClient filer) throws IOException {
         ByteString text = ByteString.copyFromUtf8(FollowerRun.json(status));
         long now = invocation.context().clock().instant().getEpochSecond();
-        Entry file = Entry.newBuilder().setName(name(status)).setContent(text).setAttributes(
-                FuseAttributes.newBuilder().setFileMode(FILE_MODE).setMtime(now).setCrtime(now).setFileSize(text.size())).build();
-        filer.create(CreateEntryRequest.newBuilder().setDirectory(ReportFiles.DIRECTORY.toString()).setEntry(file).build());
+        Entry file = Entry.newBuilder()
+                .setName(name(status))
+                .setContent(text)
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(FILE_MODE)
+                        .setMtime(now)
+                        .setCrtime(now)
+                        .setFileSize(text.size()))
+                .build();
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(ReportFiles.DIRECTORY.toString())
+                .setEntry(file)
+                .build());
     }
 
     private static String name(FollowerStatus status) {

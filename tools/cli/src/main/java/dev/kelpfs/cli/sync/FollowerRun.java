@@ -2,9 +2,9 @@ package dev.kelpfs.cli.sync;
 
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.flags.Flag;
@@ -57,18 +57,22 @@ final class FollowerRun {
      */
     static boolean untilStopped(Invocation invocation, ToolRun tool, List<? extends Follower> followers)
             throws IOException, InvalidArgumentsException {
-        Supplier<List<FollowerStatus>> status = () -> followers.stream().map(Follower::status).toList();
+        Supplier<List<FollowerStatus>> status =
+                () -> followers.stream().map(Follower::status).toList();
         ProcessContext context = invocation.context();
         boolean isJson = OutputFormat.of(invocation) == OutputFormat.JSON;
         long port = invocation.flags().integer("metricsPort");
-        if (port < 0 || port > 65_535) throw new InvalidArgumentsException("-metricsPort must be between 0 and 65535, got " + port);
+        if (port < 0 || port > 65_535)
+            throw new InvalidArgumentsException("-metricsPort must be between 0 and 65535, got " + port);
         try (HttpRuntime http = port == 0 ? null : HttpRuntime.start(1, context.clock(), context.ticker());
-                HttpServer metrics = http == null ? null : serve(http, invocation.flags().text("metricsIp"), (int) port, status)) {
+                HttpServer metrics =
+                        http == null ? null : serve(http, invocation.flags().text("metricsIp"), (int) port, status)) {
             status.get().forEach(each -> tool.printMessage("following " + each.name()));
             if (metrics != null) tool.printMessage("serving metrics on port " + metrics.port());
-            Thread printing = Thread.ofVirtual().start(isJson ? () -> print(context, status) : () -> showInitialCopy(invocation, status));
+            Thread printing = Thread.ofVirtual()
+                    .start(isJson ? () -> print(context, status) : () -> showInitialCopy(invocation, status));
             Thread reporting = Thread.ofVirtual().start(new FollowerReports(invocation, tool, followers)::run);
-            context.signals().install(() -> { });
+            context.signals().install(() -> {});
             context.signals().awaitStop();
             printing.interrupt();
             reporting.interrupt();
@@ -81,18 +85,26 @@ final class FollowerRun {
 
     /** Returns whether the target is complete. Prints any failed paths as the command's final output. */
     private static boolean isComplete(ToolRun tool, List<FollowerStatus> all) {
-        List<FollowerStatus> incomplete = all.stream().filter(each -> each.failed() > 0).toList();
+        List<FollowerStatus> incomplete =
+                all.stream().filter(each -> each.failed() > 0).toList();
         for (FollowerStatus each : incomplete) {
-            tool.printMessage(each.name() + ": " + each.failed() + " paths are missing or stale on the target, including " + each.examples().stream()
-                    .limit(MAX_LISTED_PATHS).map(path -> path.path() + " (" + path.reason() + ")").collect(Collectors.joining("; ")));
+            tool.printMessage(
+                    each.name() + ": " + each.failed() + " paths are missing or stale on the target, including "
+                            + each.examples().stream()
+                                    .limit(MAX_LISTED_PATHS)
+                                    .map(path -> path.path() + " (" + path.reason() + ")")
+                                    .collect(Collectors.joining("; ")));
         }
         return incomplete.isEmpty();
     }
 
-    private static HttpServer serve(HttpRuntime http, String host, int port, Supplier<List<FollowerStatus>> status) throws IOException {
+    private static HttpServer serve(HttpRuntime http, String host, int port, Supplier<List<FollowerStatus>> status)
+            throws IOException {
         PrometheusRegistry registry = new PrometheusRegistry();
         FollowerMetrics.register(registry, status);
-        Routes routes = Routes.builder().get("/metrics", EventLoopHandler.blocking(new PrometheusHandler(registry))).build();
+        Routes routes = Routes.builder()
+                .get("/metrics", EventLoopHandler.blocking(new PrometheusHandler(registry)))
+                .build();
         return HttpServer.start(http, HttpServerOptions.on(ListenAddresses.of(host, port)), routes);
     }
 
@@ -125,15 +137,25 @@ final class FollowerRun {
     }
 
     static String json(FollowerStatus status) {
-        return JsonObject.of(json -> json
-                .put("source", status.source()).put("target", status.target()).put("directory", status.directory())
-                .put("applied", status.applied()).put("pending", status.pending()).put("failedPaths", status.failed())
-                .raw("failures", JsonText.array(status.examples().stream().map(FollowerRun::json).toList()))
-                .put("lagSeconds", status.lag().toSeconds()).put("offsetNs", status.offsetNanos()).put("waitsFor", status.problem())
+        return JsonObject.of(json -> json.put("source", status.source())
+                .put("target", status.target())
+                .put("directory", status.directory())
+                .put("applied", status.applied())
+                .put("pending", status.pending())
+                .put("failedPaths", status.failed())
+                .raw(
+                        "failures",
+                        JsonText.array(status.examples().stream()
+                                .map(FollowerRun::json)
+                                .toList()))
+                .put("lagSeconds", status.lag().toSeconds())
+                .put("offsetNs", status.offsetNanos())
+                .put("waitsFor", status.problem())
                 .put("paused", status.isPaused()));
     }
 
     private static String json(FailedPath failed) {
-        return JsonObject.of(json -> json.put("path", failed.path()).put("reason", failed.reason()).put("attempts", failed.attempts()));
+        return JsonObject.of(json ->
+                json.put("path", failed.path()).put("reason", failed.reason()).put("attempts", failed.attempts()));
     }
 }

@@ -19,6 +19,7 @@ import java.util.Optional;
 final class VerificationRepair {
     /** Bounds memory use; any further differences require another run. */
     static final int MAX_PATHS = 100_000;
+
     private static final Limits LIMITS = new Limits(32, 32, 0);
 
     private final Invocation invocation;
@@ -37,9 +38,16 @@ final class VerificationRepair {
         ProcessContext context = invocation.context();
         List<Item> items = differences.stream().map(this::item).toList();
         boolean isBothWays = !invocation.flags().isOn("isActivePassive");
-        tool.printMessage("repairing " + items.size() + " paths" + (items.size() == MAX_PATHS ? "; run again to repair the rest" : ""));
+        tool.printMessage("repairing " + items.size() + " paths"
+                + (items.size() == MAX_PATHS ? "; run again to repair the rest" : ""));
         try (ClusterRepair repair = ClusterRepair.open(
-                side("a", a), side("b", b), isBothWays, items, LIMITS, context.clock(), context.ticker(),
+                side("a", a),
+                side("b", b),
+                isBothWays,
+                items,
+                LIMITS,
+                context.clock(),
+                context.ticker(),
                 (path, reason) -> tool.printMessage("failed to repair " + path + ": " + reason.getMessage()))) {
             repair.repair(items);
         } catch (InterruptedException stopped) {

@@ -13,8 +13,10 @@ import java.util.List;
 
 /** Flags shared by tools that act as cluster clients, and the client options derived from them. */
 public final class ClusterFlags {
-    public static final Flag MASTER =
-            Flag.text("master", "localhost:9333", "comma-separated master addresses; one is enough, but listing all is recommended");
+    public static final Flag MASTER = Flag.text(
+            "master",
+            "localhost:9333",
+            "comma-separated master addresses; one is enough, but listing all is recommended");
     public static final Flag COLLECTION = Flag.text("collection", "", "collection to store the files in");
     public static final Flag REPLICATION =
             Flag.text("replication", "", "replication, e.g. 001; defaults to the master's setting");
@@ -29,10 +31,12 @@ public final class ClusterFlags {
      * @throws InvalidArgumentsException if the value contains no master address
      * @throws IOException if the configured certificates are unusable
      */
-    public static ClientOptions options(Invocation invocation, ToolRun tool, String masters) throws IOException, InvalidArgumentsException {
+    public static ClientOptions options(Invocation invocation, ToolRun tool, String masters)
+            throws IOException, InvalidArgumentsException {
         try {
             List<ServerAddress> addresses = ServerAddress.parseList(masters);
-            if (addresses.isEmpty()) throw new InvalidArgumentsException("-master is empty, expected host:port of a master");
+            if (addresses.isEmpty())
+                throw new InvalidArgumentsException("-master is empty, expected host:port of a master");
             return ClientOptions.of(addresses).withTls(ClusterAccess.tls(invocation, tool::printMessage));
         } catch (ConfigurationException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
@@ -46,7 +50,9 @@ public final class ClusterFlags {
         String replication = invocation.flags().text(REPLICATION.name());
         try {
             if (!replication.isEmpty()) ReplicaPlacement.parse(replication);
-            return Placement.DEFAULT.inCollection(invocation.flags().text(COLLECTION.name())).replicated(replication)
+            return Placement.DEFAULT
+                    .inCollection(invocation.flags().text(COLLECTION.name()))
+                    .replicated(replication)
                     .onDisk(invocation.flags().text(DISK.name()));
         } catch (IllegalArgumentException invalid) {
             throw new InvalidArgumentsException(String.valueOf(invalid.getMessage()));

@@ -18,6 +18,7 @@ public final class EscapingSymlinks {
      */
     public static void reject(Path file, Path directory) throws IOException {
         if (!Files.isSymbolicLink(file) || file.toRealPath().startsWith(directory.toRealPath())) return;
-        throw new IOException("symlink points outside " + directory + "; to include it, pass " + file.toRealPath() + " explicitly");
+        throw new IOException(
+                "symlink points outside " + directory + "; to include it, pass " + file.toRealPath() + " explicitly");
     }
 }

@@ -29,11 +29,13 @@ public final class FilerAccess {
      * @param flag the flag holding the comma-separated addresses of filers that share a metadata store
      * @throws IOException if no filer responds; the message includes the address
      */
-    public static FilerClient connect(Invocation invocation, ToolRun tool, String flag) throws IOException, InvalidArgumentsException {
+    public static FilerClient connect(Invocation invocation, ToolRun tool, String flag)
+            throws IOException, InvalidArgumentsException {
         return requireReachable(open(invocation, tool, flag));
     }
 
-    public static FilerClient connect(Invocation invocation, ToolRun tool, List<ServerAddress> filers) throws IOException {
+    public static FilerClient connect(Invocation invocation, ToolRun tool, List<ServerAddress> filers)
+            throws IOException {
         return connect(invocation, tool, FilerClientOptions.of(filers));
     }
 
@@ -47,10 +49,13 @@ public final class FilerAccess {
         }
     }
 
-    private static FilerClient open(Invocation invocation, ToolRun tool, String flag) throws IOException, InvalidArgumentsException {
+    private static FilerClient open(Invocation invocation, ToolRun tool, String flag)
+            throws IOException, InvalidArgumentsException {
         try {
-            List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text(flag));
-            if (filers.isEmpty()) throw new InvalidArgumentsException("-" + flag + " is missing, expected host:port of a filer");
+            List<ServerAddress> filers =
+                    ServerAddress.parseList(invocation.flags().text(flag));
+            if (filers.isEmpty())
+                throw new InvalidArgumentsException("-" + flag + " is missing, expected host:port of a filer");
             return open(invocation, tool, FilerClientOptions.of(filers).withAccess(access(invocation.flags(), flag)));
         } catch (IllegalArgumentException invalid) {
             throw new InvalidArgumentsException("-" + flag + ": " + invalid.getMessage());
@@ -62,8 +67,11 @@ public final class FilerAccess {
      * have two.
      */
     private static DataAccess access(FlagValues flags, String flag) {
-        return flags.changed().stream().anyMatch(each -> each.name().equals(flag + ".filerProxy") || each.name().equals("filerProxy"))
-                ? DataAccess.THROUGH_FILER : DataAccess.DIRECT;
+        return flags.changed().stream()
+                        .anyMatch(each -> each.name().equals(flag + ".filerProxy")
+                                || each.name().equals("filerProxy"))
+                ? DataAccess.THROUGH_FILER
+                : DataAccess.DIRECT;
     }
 
     /**
@@ -71,11 +79,13 @@ public final class FilerAccess {
      *
      * @param options client options; the TLS settings and retry timeout are set here
      */
-    public static FilerClient connect(Invocation invocation, ToolRun tool, FilerClientOptions options) throws IOException {
+    public static FilerClient connect(Invocation invocation, ToolRun tool, FilerClientOptions options)
+            throws IOException {
         return requireReachable(open(invocation, tool, options));
     }
 
-    private static FilerClient open(Invocation invocation, ToolRun tool, FilerClientOptions options) throws IOException {
+    private static FilerClient open(Invocation invocation, ToolRun tool, FilerClientOptions options)
+            throws IOException {
         try {
             return FilerClient.connect(
                     options.withRetryTimeout(RETRY_TIMEOUT).withTls(ClusterAccess.tls(invocation, tool::printMessage)));
@@ -85,11 +95,13 @@ public final class FilerAccess {
     }
 
     /** Like {@code connect}, but waits until the filer responds. Intended for long-running tools. */
-    public static FilerClient await(Invocation invocation, ToolRun tool, String flag) throws IOException, InvalidArgumentsException {
+    public static FilerClient await(Invocation invocation, ToolRun tool, String flag)
+            throws IOException, InvalidArgumentsException {
         return await(tool, open(invocation, tool, flag));
     }
 
-    public static FilerClient await(Invocation invocation, ToolRun tool, List<ServerAddress> filers) throws IOException {
+    public static FilerClient await(Invocation invocation, ToolRun tool, List<ServerAddress> filers)
+            throws IOException {
         return await(tool, open(invocation, tool, FilerClientOptions.of(filers)));
     }
 
@@ -99,7 +111,8 @@ public final class FilerAccess {
                 filer.requireReachable(FIRST_RESPONSE_TIMEOUT);
                 return filer;
             } catch (FilerException failed) {
-                boolean isUnreachable = failed.reason() == Reason.UNREACHABLE || failed.reason() == Reason.OUTCOME_UNKNOWN;
+                boolean isUnreachable =
+                        failed.reason() == Reason.UNREACHABLE || failed.reason() == Reason.OUTCOME_UNKNOWN;
                 if (!isUnreachable || Thread.currentThread().isInterrupted()) {
                     filer.close();
                     throw failed;
@@ -128,6 +141,9 @@ public final class FilerAccess {
 
     /** Splits a comma-separated flag value and trims each item. */
     public static List<String> list(FlagValues flags, String flag) {
-        return Arrays.stream(flags.text(flag).split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
+        return Arrays.stream(flags.text(flag).split(","))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
     }
 }

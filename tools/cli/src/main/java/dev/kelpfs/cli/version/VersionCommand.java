@@ -15,8 +15,8 @@ import java.util.Map;
  */
 public final class VersionCommand implements Command {
     /** Maps JVM architecture names to those that SeaweedFS prints. */
-    private static final Map<String, String> ARCHITECTURES =
-            Map.of("x86_64", "amd64", "amd64", "amd64", "aarch64", "arm64", "arm64", "arm64", "x86", "386", "i386", "386");
+    private static final Map<String, String> ARCHITECTURES = Map.of(
+            "x86_64", "amd64", "amd64", "amd64", "aarch64", "arm64", "arm64", "arm64", "x86", "386", "i386", "386");
 
     @Override
     public String name() {
@@ -35,7 +35,8 @@ public final class VersionCommand implements Command {
 
     @Override
     public String description() {
-        return "Prints the maximum volume size, the SeaweedFS version that this release is compatible with, the" + " OS and\nthe architecture. The Kelp release is printed to stderr.";
+        return "Prints the maximum volume size, the SeaweedFS version that this release is compatible with, the"
+                + " OS and\nthe architecture. The Kelp release is printed to stderr.";
     }
 
     @Override

@@ -45,7 +45,8 @@ class PhaseReportTest {
                    95%      2.0 ms
                   100%    1500.0 ms
                 """);
-        assertThat(report.json()).startsWith("{\"phase\":\"Writing Benchmark\",\"concurrency\":16,\"seconds\":2.5,\"completed\":101,")
+        assertThat(report.json())
+                .startsWith("{\"phase\":\"Writing Benchmark\",\"concurrency\":16,\"seconds\":2.5,\"completed\":101,")
                 .contains("\"milliseconds\":{\"min\":0.4,", "\"p95\":2.0,", "\"p100\":1500.0}");
     }
 
@@ -60,12 +61,14 @@ class PhaseReportTest {
     void percentilesMatchSortedLatencies() {
         SplittableRandom random = Seed.announced("PhaseReportTest").random();
         for (int round = 0; round < 200; round++) {
-            long[] values = random.longs(random.nextInt(1, 300), 0, random.nextBoolean() ? 12_000 : 20).toArray();
+            long[] values = random.longs(random.nextInt(1, 300), 0, random.nextBoolean() ? 12_000 : 20)
+                    .toArray();
             Latencies.Summary summary = of(values).summary();
             Arrays.sort(values);
             for (int percent : Latencies.PERCENTS) {
                 long rank = Math.max(1, (long) values.length * percent / 100);
-                assertThat(summary.percentiles().get(percent)).as(percent + " % of " + Arrays.toString(values))
+                assertThat(summary.percentiles().get(percent))
+                        .as(percent + " % of " + Arrays.toString(values))
                         .isEqualTo(values[(int) rank - 1] / 10.0);
             }
             assertThat(summary.min()).isEqualTo(values[0] / 10.0);
@@ -82,7 +85,8 @@ class PhaseReportTest {
     void rejectsInvalidFlags() {
         for (String[] line : new String[][] {
             {"benchmark", "-readOnly", "-writeOnly"}, {"benchmark", "-c=0"}, {"benchmark", "-deletePercent=101"},
-            {"benchmark", "-replication=abc"}, {"benchmark", "-o=xml"}, {"benchmark", "-master="}}) {
+            {"benchmark", "-replication=abc"}, {"benchmark", "-o=xml"}, {"benchmark", "-master="}
+        }) {
             FakeWorld world = new FakeWorld();
             assertThat(world.run(line)).as(String.join(" ", line)).isEqualTo(ExitCode.USAGE);
             assertThat(world.err()).startsWith("weed benchmark: ");
@@ -92,7 +96,8 @@ class PhaseReportTest {
     @Test
     void reportsMissingListBeforeContactingServers() {
         FakeWorld world = new FakeWorld();
-        assertThat(world.run("benchmark", "-readOnly", "-list=/nowhere/list.txt")).isEqualTo(ExitCode.FATAL);
+        assertThat(world.run("benchmark", "-readOnly", "-list=/nowhere/list.txt"))
+                .isEqualTo(ExitCode.FATAL);
         assertThat(world.err()).contains("id list /nowhere/list.txt does not exist");
     }
 }

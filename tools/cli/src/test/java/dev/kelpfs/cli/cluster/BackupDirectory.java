@@ -25,9 +25,22 @@ record BackupDirectory(Path path) {
 
     private static ProcessContext context() {
         ProcessContext fake = new FakeWorld().context();
-        return new ProcessContext(fake.environment(), fake.in(), fake.out(), fake.err(), fake.terminals(), fake.progress(),
-                fake.files(), () -> DISK, fake.clock(), fake.ticker(), fake.random(), fake.home(), fake.temporaryDirectory(),
-                fake.detectedHost(), fake.signals());
+        return new ProcessContext(
+                fake.environment(),
+                fake.in(),
+                fake.out(),
+                fake.err(),
+                fake.terminals(),
+                fake.progress(),
+                fake.files(),
+                () -> DISK,
+                fake.clock(),
+                fake.ticker(),
+                fake.random(),
+                fake.home(),
+                fake.temporaryDirectory(),
+                fake.detectedHost(),
+                fake.signals());
     }
 
     SavedCluster open(RpcChannels channels) throws IOException {
@@ -42,19 +55,28 @@ record BackupDirectory(Path path) {
         return new Saved(save(cluster, filer, cluster.channels(), problems::add), problems);
     }
 
-    ClusterBackup.Report save(InProcessCluster cluster, FilerClient filer, RpcChannels channels, Consumer<String> onProblem) throws IOException {
+    ClusterBackup.Report save(
+            InProcessCluster cluster, FilerClient filer, RpcChannels channels, Consumer<String> onProblem)
+            throws IOException {
         try (SavedCluster saved = open(channels);
                 ShardBackup shards = ShardBackup.open(saved.shards(), SavedCluster.environment(context()), channels)) {
             ClusterVolumes servers = new ClusterVolumes(List.of(cluster.masterAddress()), channels);
-            return new ClusterBackup(saved, filer, servers, shards, onProblem,
-                    (what, things) -> context().progress().start(what, things, false)).run();
+            return new ClusterBackup(
+                            saved,
+                            filer,
+                            servers,
+                            shards,
+                            onProblem,
+                            (what, things) -> context().progress().start(what, things, false))
+                    .run();
         }
     }
 
     boolean restore(InProcessCluster cluster, FilerClient filer, RpcChannels channels) throws IOException {
         try (SavedCluster saved = open(channels)) {
             ClusterVolumes servers = new ClusterVolumes(List.of(cluster.masterAddress()), channels);
-            return new ClusterRestore(saved, filer, servers, new VolumeUpload(DISK, channels), context()).run(false, _ -> { });
+            return new ClusterRestore(saved, filer, servers, new VolumeUpload(DISK, channels), context())
+                    .run(false, _ -> {});
         }
     }
 }

@@ -23,12 +23,15 @@ class EcBackupIT {
     private static final int FILES = 20;
 
     @Test
-    void backsUpShardsAsPlainVolume(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
+    void backsUpShardsAsPlainVolume(TestDirectory directory, TestDirectory first, TestDirectory second)
+            throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory, InProcessCluster.NO_REPAIR)) {
             for (int i = 0; i < 5; i++) cluster.startServer("v" + i, "rack");
             try (FilerClient filer = BackupDirectory.connect(cluster)) {
                 StoredFiles files = StoredFiles.store(cluster, FILES, "000", "");
-                assertThat(cluster.shell("lock; ec.encode -volumeId=" + files.volume()).err()).isEmpty();
+                assertThat(cluster.shell("lock; ec.encode -volumeId=" + files.volume())
+                                .err())
+                        .isEmpty();
                 awaitShards(cluster, files, 14);
                 files.delete(cluster.servers().get(1).address(), files.first());
                 BackupDirectory backup = new BackupDirectory(first.path());
@@ -64,15 +67,24 @@ class EcBackupIT {
         Await.until("the master lists " + count + " shards", Await.MAX_TIMEOUT, () -> {
             ClusterTopology topology = servers.topology();
             EcVolume ecVolume = ClusterVolumes.ecVolumes(topology).get(volume);
-            return !ClusterVolumes.holders(topology).containsKey(volume) && ecVolume != null
-                    && ecVolume.shards().values().stream().mapToInt(Integer::bitCount).sum() == count;
+            return !ClusterVolumes.holders(topology).containsKey(volume)
+                    && ecVolume != null
+                    && ecVolume.shards().values().stream()
+                                    .mapToInt(Integer::bitCount)
+                                    .sum()
+                            == count;
         });
     }
 
-    private static void assertSame(BackupDirectory backup, InProcessCluster cluster, StoredFiles files) throws IOException {
+    private static void assertSame(BackupDirectory backup, InProcessCluster cluster, StoredFiles files)
+            throws IOException {
         try (SavedCluster saved = backup.open(cluster.channels())) {
-            assertThat(files.live().keySet()).isNotEmpty().allMatch(id -> saved.volumes().has(FileId.parse(id)));
-            assertThat(List.copyOf(files.deleted())).isNotEmpty().noneMatch(id -> saved.volumes().has(FileId.parse(id)));
+            assertThat(files.live().keySet())
+                    .isNotEmpty()
+                    .allMatch(id -> saved.volumes().has(FileId.parse(id)));
+            assertThat(List.copyOf(files.deleted()))
+                    .isNotEmpty()
+                    .noneMatch(id -> saved.volumes().has(FileId.parse(id)));
         }
     }
 }

@@ -42,6 +42,7 @@ class EcDeletionsIT {
      * without contacting other servers.
      */
     private Node reader;
+
     private Node other;
 
     @BeforeEach
@@ -51,8 +52,14 @@ class EcDeletionsIT {
         ids = List.copyOf(files.live().keySet());
         shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
         Path firstShard = files.onDisk("\\.ec00").getFirst();
-        reader = cluster.servers().stream().filter(node -> firstShard.startsWith(node.data())).findAny().orElseThrow();
-        other = cluster.servers().stream().filter(node -> node != reader).findAny().orElseThrow();
+        reader = cluster.servers().stream()
+                .filter(node -> firstShard.startsWith(node.data()))
+                .findAny()
+                .orElseThrow();
+        other = cluster.servers().stream()
+                .filter(node -> node != reader)
+                .findAny()
+                .orElseThrow();
     }
 
     @AfterEach
@@ -69,7 +76,9 @@ class EcDeletionsIT {
 
         reader.start();
         awaitShards(cluster, files.onDisk(reader, "\\.ec[0-9]+").size());
-        assertThat(status("GET", reader, ids.get(1))).as("a file that was not deleted").isEqualTo(200);
+        assertThat(status("GET", reader, ids.get(1)))
+                .as("a file that was not deleted")
+                .isEqualTo(200);
         cluster.startStopped();
 
         Await.until("the deleted file is gone", Await.MAX_TIMEOUT, () -> status("GET", reader, ids.get(0)) == 404);
@@ -81,10 +90,16 @@ class EcDeletionsIT {
 
         deleteOnlyAt(other, ids.get(0));
         assertThat(status("DELETE", other, ids.get(0))).isEqualTo(404);
-        assertThat(status("GET", reader, ids.get(0))).as("after an HTTP request").isEqualTo(404);
+        assertThat(status("GET", reader, ids.get(0)))
+                .as("after an HTTP request")
+                .isEqualTo(404);
 
         deleteOnlyAt(other, ids.get(1));
-        stub(other).batchDelete(BatchDeleteRequest.newBuilder().addFileIds(ids.get(1)).setSkipCookieCheck(true).build());
+        stub(other)
+                .batchDelete(BatchDeleteRequest.newBuilder()
+                        .addFileIds(ids.get(1))
+                        .setSkipCookieCheck(true)
+                        .build());
         assertThat(status("GET", reader, ids.get(1))).as("after a batch delete").isEqualTo(404);
     }
 
@@ -93,13 +108,21 @@ class EcDeletionsIT {
     void propagatesDuringShardMove() throws Exception {
         VolumeShards volume = view().ecVolumes().get(VolumeId.parse(files.volume()));
         int shards = volume.on(other.grpc());
-        List<ShardPlacement.Move> moves = IntStream.range(0, Integer.SIZE).filter(shard -> (shards >> shard & 1) == 1)
-                .mapToObj(shard -> new ShardPlacement.Move(shard, other.grpc(), reader.grpc())).toList();
+        List<ShardPlacement.Move> moves = IntStream.range(0, Integer.SIZE)
+                .filter(shard -> (shards >> shard & 1) == 1)
+                .mapToObj(shard -> new ShardPlacement.Move(shard, other.grpc(), reader.grpc()))
+                .toList();
         // A move fetches the cluster view once the shards are copied and mounted.
-        EcContext deleting = new EcContext(cluster.channels(), cluster.random(), () -> {
-            deleteOnlyAt(other, ids.get(0));
-            return view();
-        }, () -> true, Thread::sleep, _ -> { });
+        EcContext deleting = new EcContext(
+                cluster.channels(),
+                cluster.random(),
+                () -> {
+                    deleteOnlyAt(other, ids.get(0));
+                    return view();
+                },
+                () -> true,
+                Thread::sleep,
+                _ -> {});
 
         new ShardBalancing(deleting).apply(new ShardBalance.Steps(volume, List.of(), Map.of(), moves));
 
@@ -110,8 +133,11 @@ class EcDeletionsIT {
     /** Simulates a deletion that reached no other server. */
     private void deleteOnlyAt(Node server, String id) {
         FileId file = FileId.parse(id);
-        stub(server).volumeEcBlobDelete(
-                VolumeEcBlobDeleteRequest.newBuilder().setVolumeId(file.volume().bits()).setFileKey(file.key().bits()).build());
+        stub(server)
+                .volumeEcBlobDelete(VolumeEcBlobDeleteRequest.newBuilder()
+                        .setVolumeId(file.volume().bits())
+                        .setFileKey(file.key().bits())
+                        .build());
     }
 
     private VolumeServerGrpc.VolumeServerBlockingStub stub(Node server) {

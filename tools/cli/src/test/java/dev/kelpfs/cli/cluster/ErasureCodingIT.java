@@ -47,7 +47,8 @@ class ErasureCodingIT {
             // One server is down while files are deleted, and catches up on the deletions when it returns.
             cluster.servers().getLast().stop();
             List<String> unwanted = List.copyOf(files.live().keySet()).subList(3, 12);
-            for (int i = 0; i < unwanted.size(); i++) files.delete(cluster.servers().get(i % 4).address(), unwanted.get(i));
+            for (int i = 0; i < unwanted.size(); i++)
+                files.delete(cluster.servers().get(i % 4).address(), unwanted.get(i));
             cluster.servers().getLast().start();
             awaitShards(cluster, 14);
             files.assertAsStored("after deletions");
@@ -81,7 +82,10 @@ class ErasureCodingIT {
             files.delete(holders.getLast().address(), files.first());
 
             holders.getFirst().start();
-            Await.until("the stale replica is removed", Await.MAX_TIMEOUT, () -> files.onDisk("\\.dat").isEmpty());
+            Await.until(
+                    "the stale replica is removed",
+                    Await.MAX_TIMEOUT,
+                    () -> files.onDisk("\\.dat").isEmpty());
             files.assertAsStored("after the stale replica returned");
         }
     }
@@ -93,7 +97,10 @@ class ErasureCodingIT {
             StoredFiles files = StoredFiles.store(cluster, 3, "001", "");
             List<InProcessCluster.Node> holders = holders(cluster, files);
             for (int i = 0; i < 2; i++) {
-                files.post(holders.get(i).address(), files.freshId(7 + i) + "?type=replicate", seed.bytes(1_000 * (i + 1)));
+                files.post(
+                        holders.get(i).address(),
+                        files.freshId(7 + i) + "?type=replicate",
+                        seed.bytes(1_000 * (i + 1)));
             }
             shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
             assertThat(files.onDisk("\\.dat")).isEmpty();
@@ -109,7 +116,9 @@ class ErasureCodingIT {
             StoredFiles files = StoredFiles.store(cluster, 10, "010", "");
             shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
             assertThat(files.onDisk(SHARDS)).hasSize(14);
-            assertThat(cluster.servers()).allSatisfy(server -> assertThat(files.onDisk(server, SHARDS)).hasSizeBetween(1, 4));
+            assertThat(cluster.servers())
+                    .allSatisfy(
+                            server -> assertThat(files.onDisk(server, SHARDS)).hasSizeBetween(1, 4));
             files.assertAsStored("encoded");
         }
     }
@@ -149,13 +158,16 @@ class ErasureCodingIT {
                 assertThat(reads.get()).isPositive();
             }
             for (InProcessCluster.Node server : cluster.servers()) {
-                assertThat(files.onDisk(server, SHARDS).size()).as(server.address()).isIn(1, 2);
+                assertThat(files.onDisk(server, SHARDS).size())
+                        .as(server.address())
+                        .isIn(1, 2);
             }
             assertThat(cluster.shell("ec.balance").out()).contains("nothing to do");
         }
     }
 
-    private static int readUntil(AtomicBoolean end, StoredFiles files, List<InProcessCluster.Node> servers) throws Exception {
+    private static int readUntil(AtomicBoolean end, StoredFiles files, List<InProcessCluster.Node> servers)
+            throws Exception {
         int count = 0;
         while (!end.get() || count < files.live().size()) {
             for (Map.Entry<String, byte[]> file : files.live().entrySet()) {
@@ -179,10 +191,14 @@ class ErasureCodingIT {
 
             flip(first, stored.length / 50);
             files.assertAsStored("with a flipped bit");
-            Await.until("the shard is repaired", Await.MAX_TIMEOUT, () -> Arrays.equals(Files.readAllBytes(first), stored));
+            Await.until(
+                    "the shard is repaired", Await.MAX_TIMEOUT, () -> Arrays.equals(Files.readAllBytes(first), stored));
             flip(first, stored.length / 40);
             files.assertAsStored("with a second flipped bit");
-            Await.until("the shard is repaired again", Await.MAX_TIMEOUT, () -> Arrays.equals(Files.readAllBytes(first), stored));
+            Await.until(
+                    "the shard is repaired again",
+                    Await.MAX_TIMEOUT,
+                    () -> Arrays.equals(Files.readAllBytes(first), stored));
 
             // Reads never touch a parity shard, so only a scrub finds this corruption.
             Path parity = files.onDisk("\\.ec11").getFirst();
@@ -200,11 +216,16 @@ class ErasureCodingIT {
     void supportsCustomRatioEndToEnd(TestDirectory directory) throws Exception {
         try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
             StoredFiles files = StoredFiles.store(cluster, 20, "000", "");
-            assertThat(cluster.shell("ec.encode -ratio=6+3 -apply=false -o=json -volumeId=" + files.volume()).out())
+            assertThat(cluster.shell("ec.encode -ratio=6+3 -apply=false -o=json -volumeId=" + files.volume())
+                            .out())
                     .contains("\"ratio\":\"6+3\",\"servers\":5,\"survives\":{\"servers\":1,");
-            assertThat(files.onDisk("\\.dat")).as("the plain volume after a dry run").hasSize(1);
-            assertThat(cluster.shell("lock; ec.encode -ratio=6+3 -o=json -volumeId=" + files.volume()).out())
-                    .as("JSON output").isEqualTo("[{\"volume\":" + files.volume() + ",\"done\":true,\"text\":\"\"}]\n");
+            assertThat(files.onDisk("\\.dat"))
+                    .as("the plain volume after a dry run")
+                    .hasSize(1);
+            assertThat(cluster.shell("lock; ec.encode -ratio=6+3 -o=json -volumeId=" + files.volume())
+                            .out())
+                    .as("JSON output")
+                    .isEqualTo("[{\"volume\":" + files.volume() + ",\"done\":true,\"text\":\"\"}]\n");
             assertThat(files.onDisk(SHARDS)).hasSize(9);
             assertThat(cluster.shell("ec.check.replication").out()).contains("EC volumes are healthy.");
 
@@ -239,7 +260,9 @@ class ErasureCodingIT {
 
             InProcessCluster.ShellResult rebuild = cluster.shell("lock; ec.rebuild -apply");
             assertThat(rebuild.succeeded()).as(rebuild.err()).isTrue();
-            assertThat(rebuild.out()).contains("recovered " + shards.size() + " unserved shards").doesNotContain("rebuilt");
+            assertThat(rebuild.out())
+                    .contains("recovered " + shards.size() + " unserved shards")
+                    .doesNotContain("rebuilt");
             awaitShards(cluster, 14);
             files.assertAsStored("with all shards again");
         }
@@ -248,21 +271,38 @@ class ErasureCodingIT {
     @Test
     void masterEncodesByPolicyAndRebuildsLostShards(TestDirectory directory) throws Exception {
         Maintenance defaults = Maintenance.DEFAULT;
-        Maintenance eager = new Maintenance(defaults.garbageThreshold(), defaults.parallelVacuumsPerServer(), "", defaults.sleepMinutes(),
+        Maintenance eager = new Maintenance(
+                defaults.garbageThreshold(),
+                defaults.parallelVacuumsPerServer(),
+                "",
+                defaults.sleepMinutes(),
                 new RepairSettings(Duration.ofSeconds(1), 0, 1),
                 new EncodingSettings(Map.of("warm", ShardRatio.DEFAULT), 0, Duration.ofSeconds(5)));
         try (InProcessCluster cluster = fiveServers(directory, eager)) {
             StoredFiles files = StoredFiles.store(cluster, 5, "000", "warm");
-            Await.until("the first shards are created", Await.MAX_TIMEOUT, () -> !files.onDisk(SHARDS).isEmpty());
-            Await.until("the volume is encoded", Await.MAX_TIMEOUT, () -> files.onDisk("\\.dat").isEmpty());
+            Await.until(
+                    "the first shards are created",
+                    Await.MAX_TIMEOUT,
+                    () -> !files.onDisk(SHARDS).isEmpty());
+            Await.until(
+                    "the volume is encoded",
+                    Await.MAX_TIMEOUT,
+                    () -> files.onDisk("\\.dat").isEmpty());
             assertThat(files.onDisk(SHARDS)).hasSize(14);
 
             InProcessCluster.Node lost = cluster.servers().getFirst();
             lost.stop();
-            Await.until("all shards are rebuilt", Await.MAX_TIMEOUT,
-                    () -> files.onDisk(SHARDS).size() - files.onDisk(lost, SHARDS).size() == 14);
+            Await.until(
+                    "all shards are rebuilt",
+                    Await.MAX_TIMEOUT,
+                    () -> files.onDisk(SHARDS).size()
+                                    - files.onDisk(lost, SHARDS).size()
+                            == 14);
             lost.start();
-            Await.until("duplicate shards are removed", Await.MAX_TIMEOUT, () -> files.onDisk(SHARDS).size() == 14);
+            Await.until(
+                    "duplicate shards are removed",
+                    Await.MAX_TIMEOUT,
+                    () -> files.onDisk(SHARDS).size() == 14);
             files.assertAsStored("repaired");
         }
     }
@@ -285,7 +325,9 @@ class ErasureCodingIT {
 
     /** Returns the servers that hold a plain replica. */
     private static List<InProcessCluster.Node> holders(InProcessCluster cluster, StoredFiles files) {
-        return cluster.servers().stream().filter(server -> Files.exists(server.data().resolve(files.volume() + ".dat"))).toList();
+        return cluster.servers().stream()
+                .filter(server -> Files.exists(server.data().resolve(files.volume() + ".dat")))
+                .toList();
     }
 
     private static void flip(Path file, int at) throws IOException {
@@ -296,7 +338,8 @@ class ErasureCodingIT {
 
     static void awaitShards(InProcessCluster cluster, int count) throws Exception {
         Await.until("the master lists " + count + " shards", Await.MAX_TIMEOUT, () -> {
-            Matcher shards = Pattern.compile("\"shards\":\\[([0-9,]*)\\]").matcher(cluster.shell("volume.list -o=json").out());
+            Matcher shards = Pattern.compile("\"shards\":\\[([0-9,]*)\\]")
+                    .matcher(cluster.shell("volume.list -o=json").out());
             int found = 0;
             while (shards.find()) found += shards.group(1).split(",").length;
             return found == count;

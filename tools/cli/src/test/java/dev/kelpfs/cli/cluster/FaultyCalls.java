@@ -69,7 +69,9 @@ final class FaultyCalls implements AutoCloseable {
 
     private void kill(ServerAddress server) {
         deadServers.add(server);
-        cluster.servers().stream().filter(node -> node.address().equals(server.http())).forEach(InProcessCluster.Node::stop);
+        cluster.servers().stream()
+                .filter(node -> node.address().equals(server.http()))
+                .forEach(InProcessCluster.Node::stop);
     }
 
     @Override
@@ -203,19 +205,21 @@ final class FaultyCalls implements AutoCloseable {
 
         @Override
         public void start(Listener<A> listener, Metadata headers) {
-            super.start(new SimpleForwardingClientCallListener<>(listener) {
-                @Override
-                public void onMessage(A message) {
-                    // Drop the message, but request the next one so that the call runs to completion.
-                    request(1);
-                }
+            super.start(
+                    new SimpleForwardingClientCallListener<>(listener) {
+                        @Override
+                        public void onMessage(A message) {
+                            // Drop the message, but request the next one so that the call runs to completion.
+                            request(1);
+                        }
 
-                @Override
-                public void onClose(Status status, Metadata trailers) {
-                    afterCall.run();
-                    super.onClose(Status.UNAVAILABLE.withDescription("the server crashed"), new Metadata());
-                }
-            }, headers);
+                        @Override
+                        public void onClose(Status status, Metadata trailers) {
+                            afterCall.run();
+                            super.onClose(Status.UNAVAILABLE.withDescription("the server crashed"), new Metadata());
+                        }
+                    },
+                    headers);
         }
     }
 }

@@ -23,8 +23,8 @@ import dev.kelpfs.sync.backup.Backup;
 import dev.kelpfs.sync.backup.LocalSink;
 import dev.kelpfs.sync.backup.Sink;
 import dev.kelpfs.sync.backup.SinkSettings;
-import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.Change;
+import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.QueueFollower;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
@@ -117,29 +117,58 @@ class FilerShellCommandsIT {
         addVersion("kept", 2, "new");
         addVersion("gone", 1, "old");
         addVersion("gone", 2, "");
-        try (TestDirectory backup = TestDirectory.create("versions"); LocalSink sink = new LocalSink(RealDisk.create(), backup.path());
-                Backup saving = Backup.start(filer, sink, new Backup.Options(
-                        "/buckets/versions", List.of(), path -> false, true, Optional.empty(), 0, Optional.empty(), false),
-                        InstantSource.system(), Ticker.system(), new SplittableRandom(1))) {
+        try (TestDirectory backup = TestDirectory.create("versions");
+                LocalSink sink = new LocalSink(RealDisk.create(), backup.path());
+                Backup saving = Backup.start(
+                        filer,
+                        sink,
+                        new Backup.Options(
+                                "/buckets/versions",
+                                List.of(),
+                                path -> false,
+                                true,
+                                Optional.empty(),
+                                0,
+                                Optional.empty(),
+                                false),
+                        InstantSource.system(),
+                        Ticker.system(),
+                        new SplittableRandom(1))) {
             Path kept = backup.resolve("kept");
-            Await.until("the latest version is backed up, " + saving.status(), Await.MAX_TIMEOUT,
+            Await.until(
+                    "the latest version is backed up, " + saving.status(),
+                    Await.MAX_TIMEOUT,
                     () -> Files.exists(kept) && Files.readString(kept).equals("new"));
             addVersion("kept", 3, "newest");
             addVersion("comes", 1, "back");
-            Await.until("the next version is backed up", Await.MAX_TIMEOUT, () -> Files.readString(kept).equals("newest")
-                    && Files.exists(backup.resolve("comes")));
+            Await.until(
+                    "the next version is backed up",
+                    Await.MAX_TIMEOUT,
+                    () -> Files.readString(kept).equals("newest") && Files.exists(backup.resolve("comes")));
             addVersion("kept", 4, "");
             Await.until("it is deleted", Await.MAX_TIMEOUT, () -> !Files.exists(kept));
             Entry plain = filer.find("/buckets/versions/comes.versions/v_1").orElseThrow();
-            filer.create(CreateEntryRequest.newBuilder().setDirectory("/buckets/versions").setEntry(plain.toBuilder()
-                    .setName("secret").setChunks(0, plain.getChunks(0).toBuilder().setSseType(SSEType.SSE_S3))).build());
-            Await.until("the file that cannot be backed up is reported, " + saving.status(), Await.MAX_TIMEOUT, () -> saving.status().failed() == 1);
+            filer.create(CreateEntryRequest.newBuilder()
+                    .setDirectory("/buckets/versions")
+                    .setEntry(plain.toBuilder()
+                            .setName("secret")
+                            .setChunks(0, plain.getChunks(0).toBuilder().setSseType(SSEType.SSE_S3)))
+                    .build());
+            Await.until(
+                    "the file that cannot be backed up is reported, " + saving.status(),
+                    Await.MAX_TIMEOUT,
+                    () -> saving.status().failed() == 1);
             assertThat(saving.status().toString()).contains("/buckets/versions/secret is encrypted by the S3 gateway");
             try (Stream<Path> all = Files.list(backup.path())) {
-                assertThat(all.map(path -> path.getFileName().toString()).filter(name -> !name.startsWith("."))).containsExactly("comes");
+                assertThat(all.map(path -> path.getFileName().toString()).filter(name -> !name.startsWith(".")))
+                        .containsExactly("comes");
             }
         } finally {
-            filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets").setName("versions").setIsRecursive(true).build());
+            filer.delete(DeleteEntryRequest.newBuilder()
+                    .setDirectory("/buckets")
+                    .setName("versions")
+                    .setIsRecursive(true)
+                    .build());
         }
     }
 
@@ -151,12 +180,22 @@ class FilerShellCommandsIT {
     private static void addVersion(String key, int number, String content) throws IOException {
         String folder = "/buckets/versions/" + key + ".versions";
         ByteString name = ByteString.copyFromUtf8("v_" + number);
-        filer.data().store(folder + "/v_" + number, new ByteArrayInputStream(content.getBytes(UTF_8)), Entry.newBuilder()
-                .putExtended("Seaweed-X-Amz-Delete-Marker", ByteString.copyFromUtf8("" + content.isEmpty())).build());
-        filer.create(CreateEntryRequest.newBuilder().setDirectory("/buckets/versions").setEntry(Entry.newBuilder()
-                .setName(key + ".versions").setIsDirectory(true)
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0770))
-                .putExtended("Seaweed-X-Amz-Latest-Version-File-Name", name)).build());
+        filer.data()
+                .store(
+                        folder + "/v_" + number,
+                        new ByteArrayInputStream(content.getBytes(UTF_8)),
+                        Entry.newBuilder()
+                                .putExtended(
+                                        "Seaweed-X-Amz-Delete-Marker", ByteString.copyFromUtf8("" + content.isEmpty()))
+                                .build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/buckets/versions")
+                .setEntry(Entry.newBuilder()
+                        .setName(key + ".versions")
+                        .setIsDirectory(true)
+                        .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0770))
+                        .putExtended("Seaweed-X-Amz-Latest-Version-File-Name", name))
+                .build());
     }
 
     /** A backup rescans paths that were moved during its directory walk. */
@@ -181,25 +220,30 @@ class FilerShellCommandsIT {
     void backupContainsEachFileOnceDespiteRenames() throws Exception {
         List<String> names = List.of("1", "2", "3", "4", "5");
         for (String name : names) store("/busy/a/" + name, new byte[] {1});
-        try (TestDirectory backup = TestDirectory.create("renamed"); ExecutorService thread = Executors.newSingleThreadExecutor();
+        try (TestDirectory backup = TestDirectory.create("renamed");
+                ExecutorService thread = Executors.newSingleThreadExecutor();
                 SavedCluster saved = new BackupDirectory(backup.path()).open(cluster.channels())) {
             CountDownLatch started = new CountDownLatch(1);
             Future<?> renames = thread.submit(() -> {
                 for (int i = 0; i < RENAMES; i++) {
                     for (String name : names) {
-                        filer.rename((i % 2 == 0 ? "/busy/a/" : "/busy/b/") + name, (i % 2 == 0 ? "/busy/b/" : "/busy/a/") + name);
+                        filer.rename(
+                                (i % 2 == 0 ? "/busy/a/" : "/busy/b/") + name,
+                                (i % 2 == 0 ? "/busy/b/" : "/busy/a/") + name);
                     }
                     started.countDown();
                 }
                 return null;
             });
-            assertThat(started.await(Await.MAX_TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-            saved.metadata().save(filer, () -> { });
+            assertThat(started.await(Await.MAX_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
+            saved.metadata().save(filer, () -> {});
             saved.metadata().complete();
             renames.get();
             List<String> found = new ArrayList<>();
             saved.metadata().read(record -> {
-                if (record.getDir().startsWith("/busy/")) found.add(record.getEntry().getName());
+                if (record.getDir().startsWith("/busy/"))
+                    found.add(record.getEntry().getName());
             });
             assertThat(found).containsExactlyInAnyOrderElementsOf(names);
         }
@@ -210,16 +254,22 @@ class FilerShellCommandsIT {
     void acknowledgesQueuedChangesAfterCopying() throws Exception {
         store("/queued/a", new byte[] {1, 2});
         Path copies = directory.resolve("copies");
-        Configuration sinks = Configuration.of(Map.of("WEED_SINK_LOCAL_ENABLED", "true", "WEED_SINK_LOCAL_DIRECTORY", copies.toString()));
-        Backup.Options options =
-                new Backup.Options("/queued", List.of(), path -> false, true, Optional.empty(), 0, Optional.empty(), false);
-        try (Sink sink = SinkSettings.choose(sinks, RealDisk.create(), file -> Optional.empty()).sink();
+        Configuration sinks = Configuration.of(
+                Map.of("WEED_SINK_LOCAL_ENABLED", "true", "WEED_SINK_LOCAL_DIRECTORY", copies.toString()));
+        Backup.Options options = new Backup.Options(
+                "/queued", List.of(), path -> false, true, Optional.empty(), 0, Optional.empty(), false);
+        try (Sink sink = SinkSettings.choose(sinks, RealDisk.create(), file -> Optional.empty())
+                        .sink();
                 FakeChangeQueue queue = new FakeChangeQueue(List.of(copies.resolve("a"), copies.resolve("gone")));
                 QueueFollower follower = Backup.startFromQueue(filer, queue, sink, options, Ticker.system())) {
             queue.send(List.of(created("a"), created("gone")));
             assertThat(queue.awaitConfirmed()).as(follower.status().toString()).containsExactly(true, false);
             assertThat(copies.resolve("a")).hasBinaryContent(new byte[] {1, 2});
-            filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/queued").setName("a").setIsDeleteData(true).build());
+            filer.delete(DeleteEntryRequest.newBuilder()
+                    .setDirectory("/queued")
+                    .setName("a")
+                    .setIsDeleteData(true)
+                    .build());
             Located old = created("a").after().orElseThrow();
             queue.send(List.of(new Change(2, Optional.of(old), Optional.empty(), List.of())));
             assertThat(queue.awaitConfirmed()).containsExactly(false, false);
@@ -234,7 +284,9 @@ class FilerShellCommandsIT {
         backUp(copies, false);
         Files.move(copies, directory.resolve("moved"));
 
-        assertThatThrownBy(() -> backUp(copies, false)).isInstanceOf(IOException.class).hasMessageContaining("-initialSnapshot");
+        assertThatThrownBy(() -> backUp(copies, false))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("-initialSnapshot");
         assertThat(copies).doesNotExist();
         backUp(copies, true);
     }
@@ -243,35 +295,51 @@ class FilerShellCommandsIT {
     @Test
     void backupFailsToStartWithoutBucket() throws Exception {
         try (FlakyStorage storage = new FlakyStorage("a", new byte[1])) {
-            Configuration sinks = Configuration.of(Map.of("WEED_SINK_S3_ENABLED", "true", "WEED_SINK_S3_BUCKET", "nowhere",
-                    "WEED_SINK_S3_REGION", "us-east-1", "WEED_SINK_S3_ENDPOINT", storage.endpoint()));
-            Backup.Options options = new Backup.Options("/", List.of(), path -> false, true, Optional.empty(), 0, Optional.empty(), false);
-            try (Sink sink = SinkSettings.choose(sinks, RealDisk.create(), file -> Optional.empty()).sink()) {
+            Configuration sinks = Configuration.of(Map.of(
+                    "WEED_SINK_S3_ENABLED",
+                    "true",
+                    "WEED_SINK_S3_BUCKET",
+                    "nowhere",
+                    "WEED_SINK_S3_REGION",
+                    "us-east-1",
+                    "WEED_SINK_S3_ENDPOINT",
+                    storage.endpoint()));
+            Backup.Options options = new Backup.Options(
+                    "/", List.of(), path -> false, true, Optional.empty(), 0, Optional.empty(), false);
+            try (Sink sink = SinkSettings.choose(sinks, RealDisk.create(), file -> Optional.empty())
+                    .sink()) {
                 assertThatThrownBy(() -> Backup.start(
-                        filer, sink, options, InstantSource.system(), Ticker.system(), new SplittableRandom(1)))
-                        .isInstanceOf(IOException.class).hasMessageContaining("nowhere");
+                                filer, sink, options, InstantSource.system(), Ticker.system(), new SplittableRandom(1)))
+                        .isInstanceOf(IOException.class)
+                        .hasMessageContaining("nowhere");
             }
         }
     }
 
     private void backUp(Path copies, boolean initialSnapshot) throws Exception {
-        Backup.Options options =
-                new Backup.Options("/kept", List.of(), path -> false, true, Optional.empty(), 0, Optional.empty(), initialSnapshot);
+        Backup.Options options = new Backup.Options(
+                "/kept", List.of(), path -> false, true, Optional.empty(), 0, Optional.empty(), initialSnapshot);
         try (Sink sink = new LocalSink(RealDisk.create(), copies);
-                Backup backup = Backup.start(filer, sink, options, InstantSource.system(), Ticker.system(), new SplittableRandom())) {
-            Await.until("the file is in the backup: " + backup.status(), Await.MAX_TIMEOUT, () -> Files.exists(copies.resolve("a")));
+                Backup backup = Backup.start(
+                        filer, sink, options, InstantSource.system(), Ticker.system(), new SplittableRandom())) {
+            Await.until(
+                    "the file is in the backup: " + backup.status(),
+                    Await.MAX_TIMEOUT,
+                    () -> Files.exists(copies.resolve("a")));
         }
     }
 
     private static Change created(String name) {
-        Located file = new Located("/queued/" + name, Entry.newBuilder().setName(name).build());
+        Located file =
+                new Located("/queued/" + name, Entry.newBuilder().setName(name).build());
         return new Change(1, Optional.empty(), Optional.of(file), List.of());
     }
 
     @Test
     void createsListsMovesAndDeletesDirectory() throws Exception {
         store("/tour/b.txt", new byte[5]);
-        assertThat(runOk("cd tour; mkdir a/c; mv b.txt a; pwd; ls; ls a/b; tree")).isEqualTo("""
+        assertThat(runOk("cd tour; mkdir a/c; mv b.txt a; pwd; ls; ls a/b; tree"))
+                .isEqualTo("""
                 move: /tour/b.txt => /tour/a/b.txt
                 /tour
                 a/
@@ -282,10 +350,13 @@ class FilerShellCommandsIT {
                     └── c
                 3 directories, 1 files
                 """);
-        assertThat(runOk("fs.ls -l /tour/a")).contains("   1 0 0      5 /tour/a/b.txt\n").endsWith("total 2\n");
+        assertThat(runOk("fs.ls -l /tour/a"))
+                .contains("   1 0 0      5 /tour/a/b.txt\n")
+                .endsWith("total 2\n");
         assertThat(runOk("fs.du /tour")).isEqualTo("block:   1\tlogical size:         5\t/tour\n");
 
-        assertThat(cluster.shell("fs.rm /tour /missing").err()).contains("is not empty; use -r to delete it", "/missing not found");
+        assertThat(cluster.shell("fs.rm /tour /missing").err())
+                .contains("is not empty; use -r to delete it", "/missing not found");
         assertThat(cluster.shell("fs.mkdir /tour/a/b.txt/c/d").err()).contains("/tour/a/b.txt is a file");
         assertThat(filer.find("/tour/a/b.txt").orElseThrow().getIsDirectory()).isFalse();
         runOk("fs.rm -r /tour");
@@ -294,20 +365,39 @@ class FilerShellCommandsIT {
 
     @Test
     void failsOnMissingPaths() throws Exception {
-        for (String command : List.of("fs.meta.load ~/gone", "remote.configure -name=far -type=gcs -gcs.appCredentialsFile=~/gone")) {
-            assertThat(cluster.shell(command).err()).as("~ is expanded without an outer shell")
+        for (String command :
+                List.of("fs.meta.load ~/gone", "remote.configure -name=far -type=gcs -gcs.appCredentialsFile=~/gone")) {
+            assertThat(cluster.shell(command).err())
+                    .as("~ is expanded without an outer shell")
                     .contains(System.getProperty("user.home") + "/gone");
         }
-        for (String command : new String[] {"fs.ls /gone", "fs.cd /gone", "fs.cat /gone", "fs.du /gone", "fs.tree /gone",
-                "fs.mv /gone /x", "fs.configure -locationPrefix=/gone -delete -apply", "remote.configure -name=gone -delete",
-                "fs.meta.changeVolumeId -dir=/gone -fromVolumeId=1 -toVolumeId=2", "fs.meta.load /gone", "fs.meta.save -o=/gone/x /"}) {
+        for (String command : new String[] {
+            "fs.ls /gone",
+            "fs.cd /gone",
+            "fs.cat /gone",
+            "fs.du /gone",
+            "fs.tree /gone",
+            "fs.mv /gone /x",
+            "fs.configure -locationPrefix=/gone -delete -apply",
+            "remote.configure -name=gone -delete",
+            "fs.meta.changeVolumeId -dir=/gone -fromVolumeId=1 -toVolumeId=2",
+            "fs.meta.load /gone",
+            "fs.meta.save -o=/gone/x /"
+        }) {
             ShellResult result = cluster.shell(command);
             assertThat(result.succeeded()).as(command).isFalse();
-            assertThat(result.err()).as(command).contains("gone").containsPattern("not found|no entries match|no rule found|no such file|is not a directory|no entry is found");
+            assertThat(result.err())
+                    .as(command)
+                    .contains("gone")
+                    .containsPattern(
+                            "not found|no entries match|no rule found|no such file|is not a directory|no entry is found");
         }
         store("/buckets/objects/doc.versions/v_1", new byte[1]);
-        for (String command : List.of("fs.rm /buckets/objects/doc", "fs.mv /buckets/objects/doc /buckets/objects/other")) {
-            assertThat(cluster.shell(command).err()).as("the object is readable").contains("/buckets/objects/doc is a versioned object");
+        for (String command :
+                List.of("fs.rm /buckets/objects/doc", "fs.mv /buckets/objects/doc /buckets/objects/other")) {
+            assertThat(cluster.shell(command).err())
+                    .as("the object is readable")
+                    .contains("/buckets/objects/doc is a versioned object");
         }
         runOk("fs.rm -r /buckets/objects");
     }
@@ -327,13 +417,19 @@ class FilerShellCommandsIT {
         });
         receiver.start();
         try {
-            Map<String, String> queue = Map.of("WEED_NOTIFICATION_WEBHOOK_ENABLED", "true",
-                    "WEED_NOTIFICATION_WEBHOOK_ENDPOINT", "http://127.0.0.1:" + receiver.getAddress().getPort());
+            Map<String, String> queue = Map.of(
+                    "WEED_NOTIFICATION_WEBHOOK_ENABLED",
+                    "true",
+                    "WEED_NOTIFICATION_WEBHOOK_ENDPOINT",
+                    "http://127.0.0.1:" + receiver.getAddress().getPort());
             ShellResult notified = cluster.shell("fs.meta.notify /told", new ByteArrayOutputStream(), queue);
             assertThat(notified.out()).isEqualTo("total 1 directories, 1 files\n");
             assertThat(notified.err()).contains("1 events were rejected: /told/unwanted");
-            assertThat(received).containsExactlyInAnyOrder("{\"key\":\"/told/deep\",\"event_type\":\"create\"",
-                    "{\"key\":\"/told/deep/file\",\"event_type\":\"create\"", "{\"key\":\"/told/unwanted\",\"event_type\":\"create\"");
+            assertThat(received)
+                    .containsExactlyInAnyOrder(
+                            "{\"key\":\"/told/deep\",\"event_type\":\"create\"",
+                            "{\"key\":\"/told/deep/file\",\"event_type\":\"create\"",
+                            "{\"key\":\"/told/unwanted\",\"event_type\":\"create\"");
         } finally {
             receiver.stop(0);
         }
@@ -348,25 +444,46 @@ class FilerShellCommandsIT {
         assertThat(runOk("fs.meta.save -chunks -o=" + file + " /saved")).startsWith("total 2 directories, 1 files\n");
         filer.rename("/saved", "/elsewhere");
         ShellResult moved = cluster.shell("fs.meta.load -v=false " + file);
-        assertThat(moved.succeeded()).as("if two entries shared the data, deleting one would destroy the other").isFalse();
+        assertThat(moved.succeeded())
+                .as("if two entries shared the data, deleting one would destroy the other")
+                .isFalse();
         assertThat(moved.err()).contains("/saved/deep/file has been moved since");
-        filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/").setName("elsewhere").setIsRecursive(true).build());
+        filer.delete(DeleteEntryRequest.newBuilder()
+                .setDirectory("/")
+                .setName("elsewhere")
+                .setIsRecursive(true)
+                .build());
 
         assertThat(runOk("fs.meta.load -v=false -concurrency=8 " + file)).isEqualTo("total 2 directories, 1 files\n");
         try (InputStream in = filer.data().open(filer.find("/saved/deep/file").orElseThrow())) {
             assertThat(in.readAllBytes()).isEqualTo(content);
         }
         Entry loaded = filer.find("/saved/deep/file").orElseThrow();
-        Entry changed = loaded.toBuilder().clearChunks().setContent(ByteString.copyFromUtf8("newer"))
-                .setAttributes(loaded.getAttributes().toBuilder().setMtime(loaded.getAttributes().getMtime() + 5).setFileSize(5)).build();
-        filer.create(CreateEntryRequest.newBuilder().setDirectory("/saved/deep").setEntry(changed).build());
-        assertThat(cluster.shell("fs.meta.load -v=false " + file).err()).contains("/saved/deep/file has been modified since");
-        assertThat(filer.find("/saved/deep/file").orElseThrow().getContent().toStringUtf8()).isEqualTo("newer");
+        Entry changed = loaded.toBuilder()
+                .clearChunks()
+                .setContent(ByteString.copyFromUtf8("newer"))
+                .setAttributes(loaded.getAttributes().toBuilder()
+                        .setMtime(loaded.getAttributes().getMtime() + 5)
+                        .setFileSize(5))
+                .build();
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/saved/deep")
+                .setEntry(changed)
+                .build());
+        assertThat(cluster.shell("fs.meta.load -v=false " + file).err())
+                .contains("/saved/deep/file has been modified since");
+        assertThat(filer.find("/saved/deep/file").orElseThrow().getContent().toStringUtf8())
+                .isEqualTo("newer");
 
         filer.data().discard(loaded.getChunksList());
-        filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/saved/deep").setName("file").build());
+        filer.delete(DeleteEntryRequest.newBuilder()
+                .setDirectory("/saved/deep")
+                .setName("file")
+                .build());
         ShellResult lost = cluster.shell("fs.meta.load -v=false " + file);
-        assertThat(lost.succeeded()).as("an entry without its data counts as a failure").isFalse();
+        assertThat(lost.succeeded())
+                .as("an entry without its data counts as a failure")
+                .isFalse();
         assertThat(lost.err()).contains("1 files whose data is missing from the volume servers", "/saved/deep/file");
     }
 
@@ -378,13 +495,20 @@ class FilerShellCommandsIT {
         runOk("fs.meta.save -obfuscate -o=" + file + " /private");
         List<String> names = new ArrayList<>();
         MetadataFile.read(file, record -> names.add(record.getEntry().getName()));
-        assertThat(names).hasSize(3).doesNotHaveDuplicates().contains("private")
-                .noneMatch(name -> name.contains("anna")).anyMatch(name -> name.endsWith(".txt")).anyMatch(name -> name.endsWith(".doc"));
+        assertThat(names)
+                .hasSize(3)
+                .doesNotHaveDuplicates()
+                .contains("private")
+                .noneMatch(name -> name.contains("anna"))
+                .anyMatch(name -> name.endsWith(".txt"))
+                .anyMatch(name -> name.endsWith(".doc"));
     }
 
     @Test
     void findsMissingDataAndDeletesOrphans() throws Exception {
-        Await.until("data deleted by other tests is removed", Await.MAX_TIMEOUT,
+        Await.until(
+                "data deleted by other tests is removed",
+                Await.MAX_TIMEOUT,
                 () -> cluster.shell("volume.fsck -cutoffTimeAgo=0s").out().endsWith("no orphan data\n"));
         store("/checked/kept", new byte[2_000]);
         store("/checked/damaged", new byte[3_000]);
@@ -392,7 +516,8 @@ class FilerShellCommandsIT {
         assertThat(runOk("volume.fsck")).endsWith("no orphan data\n");
 
         assertThat(runOk("volume.fsck -cutoffTimeAgo=0s")).contains("orphan:1\t");
-        assertThat(runOk("lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume")).endsWith("deleted 1 orphans\n");
+        assertThat(runOk("lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume"))
+                .endsWith("deleted 1 orphans\n");
         assertThat(runOk("volume.fsck -cutoffTimeAgo=0s; volume.fsck -findMissingChunksInFiler; fs.verify /checked"))
                 .contains("no orphan data\n", " 0 with missing data\n", "verified 2 files, error 0 files\n");
         assertThat(orphans).hasSize(1);
@@ -400,9 +525,11 @@ class FilerShellCommandsIT {
         filer.data().discard(filer.find("/checked/damaged").orElseThrow().getChunksList());
         ShellResult verified = cluster.shell("fs.verify /checked");
         assertThat(verified.succeeded()).isFalse();
-        assertThat(verified.out()).contains("file: /checked/damaged: ", "verified 1 files, error 1 files\n")
+        assertThat(verified.out())
+                .contains("file: /checked/damaged: ", "verified 1 files, error 1 files\n")
                 .doesNotContain("/checked/kept");
-        assertThat(cluster.shell("fs.verify -metadataFromLog -modifyTimeAgo=1h /checked").out())
+        assertThat(cluster.shell("fs.verify -metadataFromLog -modifyTimeAgo=1h /checked")
+                        .out())
                 .contains("file: /checked/damaged: ", "verified 1 files, error 1 files\n");
     }
 
@@ -415,24 +542,37 @@ class FilerShellCommandsIT {
             store("/buckets/twice/a", content);
             other.data().store("/buckets/twice/b", new ByteArrayInputStream(content), Entry.getDefaultInstance());
             other.data().store("/b", new ByteArrayInputStream(content), Entry.getDefaultInstance());
-            filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets").setName("twice").setIsRecursive(true)
-                    .setIsDeleteData(true).build());
-            Await.until("the bucket's data is deleted", Await.MAX_TIMEOUT,
-                    () -> cluster.shell("volume.fsck -cutoffTimeAgo=0s -collection=twice").out().endsWith("no orphan data\n"));
+            filer.delete(DeleteEntryRequest.newBuilder()
+                    .setDirectory("/buckets")
+                    .setName("twice")
+                    .setIsRecursive(true)
+                    .setIsDeleteData(true)
+                    .build());
+            Await.until(
+                    "the bucket's data is deleted",
+                    Await.MAX_TIMEOUT,
+                    () -> cluster.shell("volume.fsck -cutoffTimeAgo=0s -collection=twice")
+                            .out()
+                            .endsWith("no orphan data\n"));
             assertThat(runOk("lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume"))
                     .contains(" (separate metadata store) has 2 files");
-            assertThat(cluster.shell("lock; collection.delete -collection=twice -apply").err())
-                    .contains("collection twice holds the data of bucket twice on filer " + started.address().http());
+            assertThat(cluster.shell("lock; collection.delete -collection=twice -apply")
+                            .err())
+                    .contains("collection twice holds the data of bucket twice on filer "
+                            + started.address().http());
             assertContent(other, content);
             // In a large cluster, scanning the first filer's metadata takes hours.
-            ShellResult check = cluster.shell("lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume", new ByteArrayOutputStream() {
-                @Override
-                public synchronized void write(byte[] text, int from, int length) {
-                    super.write(text, from, length);
-                    if (new String(text, from, length, UTF_8).contains("the filer has ")) stop(started);
-                }
-            });
-            assertThat(check.err()).as("the other filer went offline during the scan").contains(" in group others is offline", "cluster.forget -filer=");
+            ShellResult check = cluster.shell(
+                    "lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume", new ByteArrayOutputStream() {
+                        @Override
+                        public synchronized void write(byte[] text, int from, int length) {
+                            super.write(text, from, length);
+                            if (new String(text, from, length, UTF_8).contains("the filer has ")) stop(started);
+                        }
+                    });
+            assertThat(check.err())
+                    .as("the other filer went offline during the scan")
+                    .contains(" in group others is offline", "cluster.forget -filer=");
             assertThat(check.succeeded()).isFalse();
         }
         assertOfflineGroupDataIsKept(content);
@@ -444,22 +584,29 @@ class FilerShellCommandsIT {
         try (Server unused = cluster.startFiler("unused");
                 FilerClient names = FilerClient.connect(FilerClientOptions.of(unused.address()))) {
             Await.until("the filer is registered", Await.MAX_TIMEOUT, () -> isGroupRegistered("unused"));
-            names.create(CreateEntryRequest.newBuilder().setDirectory("/empty").setEntry(Entry.newBuilder().setName("directory")
-                    .setIsDirectory(true)).build());
+            names.create(CreateEntryRequest.newBuilder()
+                    .setDirectory("/empty")
+                    .setEntry(Entry.newBuilder().setName("directory").setIsDirectory(true))
+                    .build());
         }
         assertThat(isGroupRegistered("unused")).isFalse();
     }
 
     private static boolean isGroupRegistered(String group) {
-        return MastersGrpc.newBlockingStub(cluster.channels().to(cluster.masterServer().address()))
-                .health(HealthRequest.getDefaultInstance()).getFilersList().stream()
+        return MastersGrpc.newBlockingStub(
+                        cluster.channels().to(cluster.masterServer().address()))
+                .health(HealthRequest.getDefaultInstance())
+                .getFilersList()
+                .stream()
                 .anyMatch(names -> names.getFiler().getGroup().equals(group));
     }
 
     private static void stop(Server other) {
         other.close();
         try {
-            Await.until("the masters report the filer offline", Await.MAX_TIMEOUT,
+            Await.until(
+                    "the masters report the filer offline",
+                    Await.MAX_TIMEOUT,
                     () -> cluster.shell("cluster.ps").out().contains(" in group others is offline"));
         } catch (Exception failed) {
             throw new AssertionError(failed);
@@ -477,17 +624,34 @@ class FilerShellCommandsIT {
         Entry own = filer.find("/buckets/mixed/own").orElseThrow();
         Entry other = filer.find("/buckets/mixed/other").orElseThrow();
         assertThat(dataExists(own)).isTrue();
-        filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets/mixed").setName("other").build());
-        StreamObserver<KeepConnectedRequest> seaweed = SeaweedGrpc.newStub(cluster.channels().to(cluster.masterAddress()))
+        filer.delete(DeleteEntryRequest.newBuilder()
+                .setDirectory("/buckets/mixed")
+                .setName("other")
+                .build());
+        StreamObserver<KeepConnectedRequest> seaweed = SeaweedGrpc.newStub(
+                        cluster.channels().to(cluster.masterAddress()))
                 .keepConnected(new IgnoringObserver());
-        seaweed.onNext(KeepConnectedRequest.newBuilder().setClientType("filer").setClientAddress("10.0.0.9:8888.18888").build());
-        Await.until("the filer is registered", Await.MAX_TIMEOUT, () -> cluster.shell("cluster.ps").out().contains("10.0.0.9:8888"));
-        filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets").setName("mixed").setIsRecursive(true)
-                .setIsDeleteData(true).build());
+        seaweed.onNext(KeepConnectedRequest.newBuilder()
+                .setClientType("filer")
+                .setClientAddress("10.0.0.9:8888.18888")
+                .build());
+        Await.until(
+                "the filer is registered",
+                Await.MAX_TIMEOUT,
+                () -> cluster.shell("cluster.ps").out().contains("10.0.0.9:8888"));
+        filer.delete(DeleteEntryRequest.newBuilder()
+                .setDirectory("/buckets")
+                .setName("mixed")
+                .setIsRecursive(true)
+                .setIsDeleteData(true)
+                .build());
         Await.until("the bucket's data is deleted", Await.MAX_TIMEOUT, () -> !dataExists(own));
         assertThat(dataExists(other)).isTrue();
         seaweed.onCompleted();
-        Await.until("the filer is removed", Await.MAX_TIMEOUT, () -> cluster.shell("cluster.forget -filer=10.0.0.9:8888").succeeded());
+        Await.until(
+                "the filer is removed",
+                Await.MAX_TIMEOUT,
+                () -> cluster.shell("cluster.forget -filer=10.0.0.9:8888").succeeded());
         filer.data().discard(other.getChunksList());
     }
 
@@ -497,8 +661,13 @@ class FilerShellCommandsIT {
      */
     private static boolean dataExists(Entry file) throws Exception {
         FileId data = ChunkIds.of(file.getChunks(0)).orElseThrow();
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + cluster.servers().getFirst().address() + "/" + data)).build();
-        return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://" + cluster.servers().getFirst().address() + "/" + data))
+                .build();
+        return HttpClient.newHttpClient()
+                        .send(request, HttpResponse.BodyHandlers.discarding())
+                        .statusCode()
+                == 200;
     }
 
     private static final class IgnoringObserver implements StreamObserver<KeepConnectedResponse> {
@@ -514,25 +683,35 @@ class FilerShellCommandsIT {
 
     /** While a group is offline, its files look like orphans and its buckets are unknown. */
     private static void assertOfflineGroupDataIsKept(byte[] content) throws Exception {
-        Await.until("the masters report the filer offline", Await.MAX_TIMEOUT,
+        Await.until(
+                "the masters report the filer offline",
+                Await.MAX_TIMEOUT,
                 () -> cluster.shell("cluster.ps").out().contains(" in group others is offline (since "));
         ShellResult check = cluster.shell("cluster.check");
         assertThat(check.succeeded()).isFalse();
         assertThat(check.out()).contains(" in group others is offline (since ", "cluster.forget -filer=");
         store("/buckets/twice/a", content);
-        filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets").setName("twice").setIsRecursive(true)
-                .setIsDeleteData(true).build());
+        filer.delete(DeleteEntryRequest.newBuilder()
+                .setDirectory("/buckets")
+                .setName("twice")
+                .setIsRecursive(true)
+                .setIsDeleteData(true)
+                .build());
         String rejection = " in group others";
-        for (String command : List.of("volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume",
+        for (String command : List.of(
+                "volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume",
                 "collection.delete -collection=twice -apply")) {
             ShellResult rejected = cluster.shell("lock; " + command);
             assertThat(rejected.succeeded()).as(command).isFalse();
             assertThat(rejected.err()).contains(rejection, "cluster.forget -filer=");
         }
         assertThat(cluster.shell("volume.fsck -cutoffTimeAgo=0s").err()).contains(rejection);
-        HttpResponse<String> deletion = HttpClient.newHttpClient().send(
-                HttpRequest.newBuilder(URI.create("http://" + cluster.master() + "/col/delete?collection=twice")).build(),
-                HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> deletion = HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(
+                                        URI.create("http://" + cluster.master() + "/col/delete?collection=twice"))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
         assertThat(deletion.statusCode()).isEqualTo(409);
         assertThat(deletion.body()).contains(rejection);
 
@@ -542,10 +721,14 @@ class FilerShellCommandsIT {
             assertContent(other, content);
             address = started.address().http();
         }
-        Await.until("the filer is removed", Await.MAX_TIMEOUT, () -> cluster.shell("cluster.forget -filer=" + address).succeeded());
+        Await.until(
+                "the filer is removed",
+                Await.MAX_TIMEOUT,
+                () -> cluster.shell("cluster.forget -filer=" + address).succeeded());
         assertThat(cluster.shell("cluster.check").out()).doesNotContain(rejection);
         assertThat(runOk("lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume"))
-                .as("its files are now orphans").doesNotContain("deleted 0");
+                .as("its files are now orphans")
+                .doesNotContain("deleted 0");
     }
 
     private static void assertContent(FilerClient other, byte[] content) throws IOException {
@@ -559,7 +742,8 @@ class FilerShellCommandsIT {
     /** Regression test: concurrent read-modify-write cycles overwrote each other's rules. */
     @Test
     void keepsRulesFromConcurrentShells() throws Exception {
-        List<String> prefixes = IntStream.range(0, 8).mapToObj(i -> "/at-once/" + i + "/").toList();
+        List<String> prefixes =
+                IntStream.range(0, 8).mapToObj(i -> "/at-once/" + i + "/").toList();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<String>> shells = new ArrayList<>();
             for (String prefix : prefixes) {
@@ -607,7 +791,9 @@ class FilerShellCommandsIT {
         assertThat(found.succeeded()).isFalse();
         assertThat(found.out()).contains("/lost/file: chunk ").doesNotContain("/found/file");
         assertThat(filer.find("/lost/file")).isPresent();
-        assertThat(cluster.shell("volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries").err()).contains("lock");
+        assertThat(cluster.shell("volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries")
+                        .err())
+                .contains("lock");
 
         cluster.shell("lock; volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries");
         assertThat(filer.find("/lost/file")).isEmpty();
@@ -623,8 +809,12 @@ class FilerShellCommandsIT {
         URI data = lastChunkUrl("/paused/other");
         URI last = lastChunkUrl("/paused/file");
         try (HttpClient http = HttpClient.newHttpClient();
-                InputStream in = http.send(HttpRequest.newBuilder(URI.create("http://" + cluster.filer().http() + "/paused/file")).build(),
-                        HttpResponse.BodyHandlers.ofInputStream()).body()) {
+                InputStream in = http.send(
+                                HttpRequest.newBuilder(URI.create(
+                                                "http://" + cluster.filer().http() + "/paused/file"))
+                                        .build(),
+                                HttpResponse.BodyHandlers.ofInputStream())
+                        .body()) {
             assertThat(in.read()).isEqualTo(content[0] & 0xff);
             runOk("fs.rm /paused/file");
             runOk("fs.rm /paused/other");
@@ -638,16 +828,21 @@ class FilerShellCommandsIT {
     /** Returns the URL of a file's last chunk. */
     private static URI lastChunkUrl(String path) throws IOException {
         FileChunk chunk = filer.find(path).orElseThrow().getChunksList().getLast();
-        return URI.create("http://" + cluster.servers().getFirst().address() + "/" + ChunkIds.of(chunk).orElseThrow());
+        return URI.create("http://" + cluster.servers().getFirst().address() + "/"
+                + ChunkIds.of(chunk).orElseThrow());
     }
 
     private static boolean isGone(HttpClient http, URI data) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(data).build(), HttpResponse.BodyHandlers.discarding()).statusCode() == 404;
+        return http.send(HttpRequest.newBuilder(data).build(), HttpResponse.BodyHandlers.discarding())
+                        .statusCode()
+                == 404;
     }
 
     @Test
     void pathRulesApplyImmediately() throws Exception {
-        assertThat(cluster.shell("fs.configure -locationPrefix=/ruled/ -collection=ruled").out()).contains("\"ruled\"");
+        assertThat(cluster.shell("fs.configure -locationPrefix=/ruled/ -collection=ruled")
+                        .out())
+                .contains("\"ruled\"");
         store("/ruled/before", new byte[3_000]);
         assertThat(runOk("collection.list")).doesNotContain("ruled");
 
@@ -658,11 +853,17 @@ class FilerShellCommandsIT {
         assertThat(cluster.shell("fs.mkdir /ruled/none").err()).contains("read only");
 
         assertThat(runOk("fs.configure -locationPrefix=/ruled/ -ttl=3d -apply")).contains("3d");
-        assertThat(runOk("fs.configure -locationPrefix=/ruled/ -ttl= -apply")).contains("ruled").doesNotContain("3d");
+        assertThat(runOk("fs.configure -locationPrefix=/ruled/ -ttl= -apply"))
+                .contains("ruled")
+                .doesNotContain("3d");
 
-        assertThat(runOk("fs.configure -locationPrefix=/ruled/ -delete -apply; fs.configure")).doesNotContain("ruled");
-        assertThat(cluster.shell("fs.configure -locationPrefix=/x -replication=9x").succeeded()).isFalse();
-        assertThat(cluster.shell("fs.configure -locationPrefix=/x -replication=200").err())
+        assertThat(runOk("fs.configure -locationPrefix=/ruled/ -delete -apply; fs.configure"))
+                .doesNotContain("ruled");
+        assertThat(cluster.shell("fs.configure -locationPrefix=/x -replication=9x")
+                        .succeeded())
+                .isFalse();
+        assertThat(cluster.shell("fs.configure -locationPrefix=/x -replication=200")
+                        .err())
                 .contains("warning: writes to this path will fail for now: ", "data centers");
         assertThat(cluster.shell("fs.configure -collection=x").err()).contains("-locationPrefix is required");
     }
@@ -689,7 +890,9 @@ class FilerShellCommandsIT {
 
         String change = "fs.meta.changeVolumeId -dir=/merged -fromVolumeId=" + to + " -toVolumeId=" + from;
         assertThat(cluster.shell(change + " -apply").err()).contains("skipped: ", "/merged/file: ");
-        assertThat(volumeOf("/merged/file")).as("the data is not in the new volume").isEqualTo(to);
+        assertThat(volumeOf("/merged/file"))
+                .as("the data is not in the new volume")
+                .isEqualTo(to);
         assertThat(runOk(change + " -force")).contains("/merged/file\n", "would be updated");
     }
 
@@ -714,29 +917,44 @@ class FilerShellCommandsIT {
         runOk("lock; fs.mergeVolumes -dir=/lists -fromVolumeId=" + from + " -toVolumeId=" + to + " -apply");
         List<FileChunk> moved = new ArrayList<>();
         filer.data().visitChunks(filer.find("/lists/file").orElseThrow(), moved::add);
-        assertThat(moved).hasSize(10).extracting(chunk -> ChunkIds.of(chunk).orElseThrow().volume()).doesNotContain(from);
+        assertThat(moved)
+                .hasSize(10)
+                .extracting(chunk -> ChunkIds.of(chunk).orElseThrow().volume())
+                .doesNotContain(from);
         assertThat(read("/lists/file")).isEqualTo(content);
 
         // The same data, as if one of its volumes had had a different id.
         VolumeId other = new VolumeId(4_000_000);
         VolumeId renamed = to;
-        List<FileChunk> data = moved.stream().filter(chunk -> !chunk.getIsChunkManifest())
-                .map(chunk -> ChunkIds.of(chunk).orElseThrow().volume().equals(renamed) ? in(other, chunk) : chunk).toList();
-        create("/lists/renumbered", in(other, filer.data().storeManifest("/lists/renumbered", FileChunk.getDefaultInstance(), data, to)));
+        List<FileChunk> data = moved.stream()
+                .filter(chunk -> !chunk.getIsChunkManifest())
+                .map(chunk -> ChunkIds.of(chunk).orElseThrow().volume().equals(renamed) ? in(other, chunk) : chunk)
+                .toList();
+        create(
+                "/lists/renumbered",
+                in(other, filer.data().storeManifest("/lists/renumbered", FileChunk.getDefaultInstance(), data, to)));
         String change = "fs.meta.changeVolumeId -dir=/lists -fromVolumeId=" + other + " -toVolumeId=";
-        assertThat(cluster.shell(change + (other.value() + 1)).err()).contains("/lists/renumbered: cannot read its chunk manifest");
+        assertThat(cluster.shell(change + (other.value() + 1)).err())
+                .contains("/lists/renumbered: cannot read its chunk manifest");
         assertThat(runOk(change + to + " -apply")).isEqualTo("/lists/renumbered\n1 files updated\n");
         assertThat(read("/lists/renumbered")).isEqualTo(content);
     }
 
     private static FileChunk in(VolumeId volume, FileChunk chunk) {
         FileId id = ChunkIds.of(chunk).orElseThrow();
-        return chunk.toBuilder().clearFid().setFileId(new FileId(volume, id.key(), id.cookie()).toString()).build();
+        return chunk.toBuilder()
+                .clearFid()
+                .setFileId(new FileId(volume, id.key(), id.cookie()).toString())
+                .build();
     }
 
     private static void create(String path, FileChunk chunk) throws IOException {
-        filer.create(CreateEntryRequest.newBuilder().setDirectory("/lists")
-                .setEntry(Entry.newBuilder().setName(path.substring("/lists/".length())).addChunks(chunk)).build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/lists")
+                .setEntry(Entry.newBuilder()
+                        .setName(path.substring("/lists/".length()))
+                        .addChunks(chunk))
+                .build());
     }
 
     private static byte[] read(String path) throws IOException {
@@ -753,7 +971,10 @@ class FilerShellCommandsIT {
     void purgesOldChangeLogs() throws Exception {
         store("/topics/.system/log/2020-01-01/00-00.segment", new byte[100]);
         assertThat(runOk("fs.log.purge -daysAgo=7")).isEqualTo("deleted 0 days of change logs\n");
-        Await.until("the daily directory is more than a second old", Await.MAX_TIMEOUT, () -> runOk("fs.log.purge -daysAgo=0 -v").contains("deleted /topics"));
+        Await.until(
+                "the daily directory is more than a second old",
+                Await.MAX_TIMEOUT,
+                () -> runOk("fs.log.purge -daysAgo=0 -v").contains("deleted /topics"));
         assertThat(filer.find("/topics/.system/log/2020-01-01")).isEmpty();
     }
 
@@ -762,38 +983,65 @@ class FilerShellCommandsIT {
         String create = "s3.account.create -access_key=ROOT -secret_key=s -id=";
         assertThat(cluster.shell(create + "000000000000").err()).contains("is reserved for the default account");
         runOk("s3.configure -user=444444444444 -apply");
-        assertThat(cluster.shell(create + "444444444444").err()).contains("account ID 444444444444 is already used by user 444444444444");
+        assertThat(cluster.shell(create + "444444444444").err())
+                .contains("account ID 444444444444 is already used by user 444444444444");
         assertThat(cluster.shell(create + "555555555555").succeeded()).isTrue();
-        assertThat(cluster.shell("s3.configure -user=555555555555 -apply").err()).contains("account 555555555555 has a root user");
-        assertThat(cluster.shell("s3.configure -user=eve -account_id=555555555555 -apply").succeeded()).isFalse();
+        assertThat(cluster.shell("s3.configure -user=555555555555 -apply").err())
+                .contains("account 555555555555 has a root user");
+        assertThat(cluster.shell("s3.configure -user=eve -account_id=555555555555 -apply")
+                        .succeeded())
+                .isFalse();
 
-        filer.create(CreateEntryRequest.newBuilder().setDirectory("/etc/s3/topics")
-                .setEntry(Entry.newBuilder().setName("555555555555:photos")).build());
-        assertThat(cluster.shell("s3.account.delete -id=555555555555").err()).contains("still has topics, including 555555555555:photos");
-        filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/etc/s3/topics").setName("555555555555:photos").build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/etc/s3/topics")
+                .setEntry(Entry.newBuilder().setName("555555555555:photos"))
+                .build());
+        assertThat(cluster.shell("s3.account.delete -id=555555555555").err())
+                .contains("still has topics, including 555555555555:photos");
+        filer.delete(DeleteEntryRequest.newBuilder()
+                .setDirectory("/etc/s3/topics")
+                .setName("555555555555:photos")
+                .build());
         runOk("s3.account.delete -id=555555555555");
         runOk("s3.user.delete -name=444444444444");
     }
 
     @Test
     void managesUsersGroupsAndPolicies() throws Exception {
-        String document = "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:GetObject\", \"Resource\": \"*\"}]}";
+        String document =
+                "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:GetObject\", \"Resource\": \"*\"}]}";
         Files.writeString(directory.resolve("readers.json"), document);
-        assertThat(runOk("s3.configure -user=anna -access_key=ANNA -secret_key=s -actions=Read,List -buckets=a,b -apply"))
+        assertThat(
+                        runOk(
+                                "s3.configure -user=anna -access_key=ANNA -secret_key=s -actions=Read,List -buckets=a,b -apply"))
                 .contains("Read:a", "Read:b", "List:b");
-        runOk("s3.policy -put -name=readers -file=" + directory.resolve("readers.json") + "; s3.policy.attach -policy=readers -user=anna");
+        runOk("s3.policy -put -name=readers -file=" + directory.resolve("readers.json")
+                + "; s3.policy.attach -policy=readers -user=anna");
         runOk("s3.group.create -name=staff -policies=readers; s3.group.add-user -group=staff -user=anna");
-        assertThat(runOk("s3.user.list")).contains("anna\tkeys:[ANNA]", "policies:[readers]").doesNotContain("secret");
+        assertThat(runOk("s3.user.list"))
+                .contains("anna\tkeys:[ANNA]", "policies:[readers]")
+                .doesNotContain("secret");
         assertThat(cluster.shell("s3.policy -delete -name=readers").err()).contains("attached to anna, group staff");
-        assertThat(cluster.shell("s3.user.create -name=ben -access_key=ANNA -secret_key=x").err()).contains("belongs to anna");
-        for (String without : List.of("-actions=Fly", "-policies=none", "-buckets=c", "-delete -actions=Write", "-delete -policies=none")) {
-            assertThat(cluster.shell("s3.configure -user=anna " + without + " -apply").succeeded()).as("no effect: %s", without).isFalse();
+        assertThat(cluster.shell("s3.user.create -name=ben -access_key=ANNA -secret_key=x")
+                        .err())
+                .contains("belongs to anna");
+        for (String without : List.of(
+                "-actions=Fly", "-policies=none", "-buckets=c", "-delete -actions=Write", "-delete -policies=none")) {
+            assertThat(cluster.shell("s3.configure -user=anna " + without + " -apply")
+                            .succeeded())
+                    .as("no effect: %s", without)
+                    .isFalse();
         }
-        assertThat(cluster.shell("s3.configure -access_key=A -secret_key=B -actions=Admin -apply").err()).contains("-user is required");
-        assertThat(runOk("s3.bucket.access -name=c -user=anna -access=Write,Tagging")).isEqualTo("Write:c,Tagging:c\n");
+        assertThat(cluster.shell("s3.configure -access_key=A -secret_key=B -actions=Admin -apply")
+                        .err())
+                .contains("-user is required");
+        assertThat(runOk("s3.bucket.access -name=c -user=anna -access=Write,Tagging"))
+                .isEqualTo("Write:c,Tagging:c\n");
         assertThat(runOk("s3.bucket.access -name=c -user=anna -access=none; s3.bucket.access -name=b -user=anna"))
                 .isEqualTo("\nRead:b,List:b\n");
-        assertThat(cluster.shell("s3.bucket.access -name=b -user=anna -access=Fly").err()).contains("got Fly");
+        assertThat(cluster.shell("s3.bucket.access -name=b -user=anna -access=Fly")
+                        .err())
+                .contains("got Fly");
 
         String file = directory.resolve("iam.json").toString();
         runOk("s3.iam.export -file=" + file);
@@ -809,13 +1057,18 @@ class FilerShellCommandsIT {
     @Test
     void documentedS3CommandsWork() throws Exception {
         Path policy = directory.resolve("page.json");
-        Files.writeString(policy, "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:GetObject\", \"Resource\": \"*\"}]}");
+        Files.writeString(
+                policy,
+                "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:GetObject\", \"Resource\": \"*\"}]}");
         Path page = Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/s3.md");
-        List<String> commands = Files.readAllLines(page).stream().filter(line -> line.startsWith("    s3."))
-                .map(line -> line.strip().replace("pictures", "gallery").replace("readers.json", policy.toString())).toList();
+        List<String> commands = Files.readAllLines(page).stream()
+                .filter(line -> line.startsWith("    s3."))
+                .map(line -> line.strip().replace("pictures", "gallery").replace("readers.json", policy.toString()))
+                .toList();
         assertThat(commands).hasSizeGreaterThan(5);
         runOk("s3.bucket.create -name=gallery");
-        for (String command : commands) assertThat(cluster.shell(command)).as(command).matches(ShellResult::succeeded);
+        for (String command : commands)
+            assertThat(cluster.shell(command)).as(command).matches(ShellResult::succeeded);
         assertThat(runOk("s3.bucket.list")).contains("gallery", "quota:1073741824");
         runOk("s3.configure -user=anna -delete -apply; s3.user.delete -name=web; s3.policy -delete -name=web-gallery");
         runOk("s3.bucket.delete -name=gallery; s3.circuitBreaker -delete -apply");
@@ -826,7 +1079,10 @@ class FilerShellCommandsIT {
         runOk("s3.configure -user=anna -account_id=of-anna -apply");
         runOk("s3.bucket.create -name=pictures -owner=anna; s3.bucket.quota -name=pictures -op=set -sizeMB=5");
         assertThat(runOk("s3.bucket.list")).contains("pictures\tsize:0", "quota:5242880", "owner:\"anna\"");
-        assertThat(filer.find("/buckets/pictures").orElseThrow().getExtendedOrThrow("Seaweed-X-Amz-Owner").toStringUtf8())
+        assertThat(filer.find("/buckets/pictures")
+                        .orElseThrow()
+                        .getExtendedOrThrow("Seaweed-X-Amz-Owner")
+                        .toStringUtf8())
                 .isEqualTo("of-anna");
         store("/buckets/pictures/.uploads/one/0001_upload.part", new byte[10]);
         assertThat(runOk("s3.clean.uploads -timeAgo=0s")).contains("/buckets/pictures/.uploads/one");
@@ -834,16 +1090,29 @@ class FilerShellCommandsIT {
                 .contains("(disabled)", "Enabled");
         runOk("s3.circuitBreaker -global -actions=Read -values=7 -apply");
         assertThat(runOk("s3.circuitBreaker")).contains("\"Read:Count\": \"7\"");
-        for (String without : List.of("-actions=Write -values=5", "-delete -actions=Read", "-global -delete -actions=Write", "-disable")) {
-            assertThat(cluster.shell("s3.circuitBreaker " + without + " -apply").succeeded()).as("no effect: %s", without).isFalse();
+        for (String without : List.of(
+                "-actions=Write -values=5", "-delete -actions=Read", "-global -delete -actions=Write", "-disable")) {
+            assertThat(cluster.shell("s3.circuitBreaker " + without + " -apply").succeeded())
+                    .as("no effect: %s", without)
+                    .isFalse();
         }
         runOk("s3.circuitBreaker -global -disable -apply");
-        assertThat(cluster.shell("s3.circuitBreaker -buckets=pictures -actions=Write -values=1 -apply").err()).contains("were disabled");
-        runOk("s3.circuitBreaker -global -delete -apply; s3.circuitBreaker -buckets=pictures -actions=Write -values=1 -apply");
-        assertThat(runOk("s3.circuitBreaker")).contains("\"enabled\": true", "\"Write:Count\": \"1\"").doesNotContain("Read:Count");
-        assertThat(runOk("s3.events -name=hook -endpoint=http://127.0.0.1:1/ -bearer_token=secret")).contains("arn:minio:sqs::hook:webhook");
-        assertThat(runOk("s3.events")).contains("hook\tkind:webhook", "endpoint:http://127.0.0.1:1/", "no gateway").doesNotContain("secret");
-        assertThat(cluster.shell("s3.events -name=hook -kind=kafka -endpoint=http://a/").err()).contains("-endpoint does not apply");
+        assertThat(cluster.shell("s3.circuitBreaker -buckets=pictures -actions=Write -values=1 -apply")
+                        .err())
+                .contains("were disabled");
+        runOk(
+                "s3.circuitBreaker -global -delete -apply; s3.circuitBreaker -buckets=pictures -actions=Write -values=1 -apply");
+        assertThat(runOk("s3.circuitBreaker"))
+                .contains("\"enabled\": true", "\"Write:Count\": \"1\"")
+                .doesNotContain("Read:Count");
+        assertThat(runOk("s3.events -name=hook -endpoint=http://127.0.0.1:1/ -bearer_token=secret"))
+                .contains("arn:minio:sqs::hook:webhook");
+        assertThat(runOk("s3.events"))
+                .contains("hook\tkind:webhook", "endpoint:http://127.0.0.1:1/", "no gateway")
+                .doesNotContain("secret");
+        assertThat(cluster.shell("s3.events -name=hook -kind=kafka -endpoint=http://a/")
+                        .err())
+                .contains("-endpoint does not apply");
         runOk("s3.events -name=hook -delete");
         assertThat(cluster.shell("s3.events -name=hook -delete").err()).contains("target hook not found");
         auditVersions();
@@ -855,18 +1124,27 @@ class FilerShellCommandsIT {
     private static void auditVersions() throws Exception {
         String latest = "Seaweed-X-Amz-Latest-Version-File-Name";
         for (String each : List.of("clean", "stranded", "unnamed", "empty")) {
-            Entry.Builder folder = Entry.newBuilder().setName(each + ".versions").setIsDirectory(true)
+            Entry.Builder folder = Entry.newBuilder()
+                    .setName(each + ".versions")
+                    .setIsDirectory(true)
                     .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0770));
-            if (!each.equals("unnamed")) folder.putExtended(latest, ByteString.copyFromUtf8(each.equals("clean") ? "v_1" : "v_2"));
-            filer.create(CreateEntryRequest.newBuilder().setDirectory("/buckets/pictures").setEntry(folder).build());
+            if (!each.equals("unnamed"))
+                folder.putExtended(latest, ByteString.copyFromUtf8(each.equals("clean") ? "v_1" : "v_2"));
+            filer.create(CreateEntryRequest.newBuilder()
+                    .setDirectory("/buckets/pictures")
+                    .setEntry(folder)
+                    .build());
             if (!each.equals("empty")) store("/buckets/pictures/" + each + ".versions/v_1", new byte[1]);
         }
-        assertThat(runOk("s3.versions.audit -prefix=pictures")).contains("/stranded.versions\tstranded\n", "empty: 1", "clean: 1");
-        assertThat(runOk("s3.versions.audit -prefix=pictures -heal")).contains(
-                "/stranded.versions\tstranded\thealed", "/empty.versions\tempty\thealed");
+        assertThat(runOk("s3.versions.audit -prefix=pictures"))
+                .contains("/stranded.versions\tstranded\n", "empty: 1", "clean: 1");
+        assertThat(runOk("s3.versions.audit -prefix=pictures -heal"))
+                .contains("/stranded.versions\tstranded\thealed", "/empty.versions\tempty\thealed");
         runOk("s3.bucket.create -name=old.versions");
         assertThat(runOk("s3.versions.audit -heal")).contains("empty: 0", "stranded: 0", "unnamed: 2", "clean: 1");
-        assertThat(filer.find("/buckets/old.versions")).as("a bucket whose name ends in .versions").isPresent();
+        assertThat(filer.find("/buckets/old.versions"))
+                .as("a bucket whose name ends in .versions")
+                .isPresent();
         runOk("s3.bucket.delete -name=old.versions");
     }
 }

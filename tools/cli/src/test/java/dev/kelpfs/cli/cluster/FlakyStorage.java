@@ -125,10 +125,12 @@ final class FlakyStorage implements AutoCloseable {
                 page(exchange, "ListAllMyBucketsResult", "<Buckets><Bucket><Name>b</Name></Bucket></Buckets>");
             } else if (path.matches("/b/?")) {
                 StringBuilder list = new StringBuilder("<Name>b</Name><IsTruncated>false</IsTruncated>");
-                Matcher prefix = PREFIX.matcher(String.valueOf(exchange.getRequestURI().getQuery()));
+                Matcher prefix =
+                        PREFIX.matcher(String.valueOf(exchange.getRequestURI().getQuery()));
                 String start = prefix.find() ? prefix.group(1) : "";
                 objects.forEach((key, object) -> {
-                    if (key.startsWith(start)) list.append(ITEM.formatted(key, object.etag(), object.content.length, object.time));
+                    if (key.startsWith(start))
+                        list.append(ITEM.formatted(key, object.etag(), object.content.length, object.time));
                 });
                 page(exchange, "ListBucketResult", list.toString());
             } else if (method.equals("PUT")) {
@@ -190,8 +192,10 @@ final class FlakyStorage implements AutoCloseable {
             return;
         }
         exchange.getResponseHeaders().set("ETag", tag);
-        exchange.getResponseHeaders().set(
-                "Last-Modified", DateTimeFormatter.RFC_1123_DATE_TIME.format(object.time.atOffset(ZoneOffset.UTC)));
+        exchange.getResponseHeaders()
+                .set(
+                        "Last-Modified",
+                        DateTimeFormatter.RFC_1123_DATE_TIME.format(object.time.atOffset(ZoneOffset.UTC)));
         if (exchange.getRequestMethod().equals("HEAD")) {
             exchange.getResponseHeaders().set("Content-Length", String.valueOf(content.length));
             exchange.sendResponseHeaders(200, -1);
@@ -207,7 +211,8 @@ final class FlakyStorage implements AutoCloseable {
             exchange.sendResponseHeaders(503, -1);
             return;
         }
-        if (from > 0 && !resumed.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) throw new IOException("the start of the object was never read");
+        if (from > 0 && !resumed.await(TIMEOUT_SECONDS, TimeUnit.SECONDS))
+            throw new IOException("the start of the object was never read");
         exchange.getResponseHeaders().set("Content-Range", "bytes " + from + "-" + (to - 1) + "/" + content.length);
         exchange.sendResponseHeaders(206, to - from);
         OutputStream out = exchange.getResponseBody();

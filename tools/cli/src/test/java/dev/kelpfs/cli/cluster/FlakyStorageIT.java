@@ -29,15 +29,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class FlakyStorageIT {
     /** Larger than two of the pieces that the filer fetches. */
     private static final int BYTES = 9 << 20;
+
     private static final int PREFIX_BYTES = 1 << 20;
 
     @Test
     void readsAndWritesBackFilesIntact(TestDirectory directory) throws Exception {
         byte[] content = new Seed(5).bytes(BYTES);
-        try (FlakyStorage storage = new FlakyStorage("far", content); InProcessCluster cluster = new InProcessCluster(directory)) {
+        try (FlakyStorage storage = new FlakyStorage("far", content);
+                InProcessCluster cluster = new InProcessCluster(directory)) {
             cluster.startServer("data", "r1");
             try (FilerClient filer = BackupDirectory.connect(cluster)) {
-                runOk(cluster, "remote.configure -name=c -s3.endpoint=" + storage.endpoint() + "; remote.mount -dir=/near -remote=c/b");
+                runOk(
+                        cluster,
+                        "remote.configure -name=c -s3.endpoint=" + storage.endpoint()
+                                + "; remote.mount -dir=/near -remote=c/b");
                 try (InputStream in = get(cluster)) {
                     byte[] beginning = in.readNBytes(PREFIX_BYTES);
                     // The start of the file arrives before the rest has been fetched.
@@ -45,7 +50,10 @@ class FlakyStorageIT {
                     assertThat(beginning).isEqualTo(Arrays.copyOf(content, PREFIX_BYTES));
                     assertThat(in.readAllBytes()).isEqualTo(Arrays.copyOfRange(content, PREFIX_BYTES, BYTES));
                 }
-                Await.until("the content is cached", Await.MAX_TIMEOUT, () -> filer.find("/near/far").orElseThrow().getChunksCount() > 0);
+                Await.until(
+                        "the content is cached",
+                        Await.MAX_TIMEOUT,
+                        () -> filer.find("/near/far").orElseThrow().getChunksCount() > 0);
                 int reads = storage.reads();
                 try (InputStream in = get(cluster)) {
                     assertThat(in.readAllBytes()).isEqualTo(content);
@@ -53,18 +61,29 @@ class FlakyStorageIT {
                 assertThat(storage.reads()).as("remote reads after caching").isEqualTo(reads);
 
                 try (WriteBack writing = WriteBack.start(
-                        filer, "/near", 0, Optional.empty(), InstantSource.system(), Ticker.system(), new SplittableRandom(1))) {
+                        filer,
+                        "/near",
+                        0,
+                        Optional.empty(),
+                        InstantSource.system(),
+                        Ticker.system(),
+                        new SplittableRandom(1))) {
                     byte[] created = {1, 2, 3};
                     filer.data().store("/near/made", new ByteArrayInputStream(created), Entry.getDefaultInstance());
-                    Await.until("it is written back, " + writing, Await.MAX_TIMEOUT, () -> storage.has("made", created));
-                    Await.until("the entry records the remote object", Await.MAX_TIMEOUT, () -> filer.find("/near/made").orElseThrow().hasRemoteEntry());
+                    Await.until(
+                            "it is written back, " + writing, Await.MAX_TIMEOUT, () -> storage.has("made", created));
+                    Await.until(
+                            "the entry records the remote object",
+                            Await.MAX_TIMEOUT,
+                            () -> filer.find("/near/made").orElseThrow().hasRemoteEntry());
                 }
                 assertShellControlsCache(cluster, filer, storage);
             }
         }
     }
 
-    private static void assertShellControlsCache(InProcessCluster cluster, FilerClient filer, FlakyStorage storage) throws Exception {
+    private static void assertShellControlsCache(InProcessCluster cluster, FilerClient filer, FlakyStorage storage)
+            throws Exception {
         runOk(cluster, "remote.uncache -dir=/near -include=far");
         assertThat(filer.find("/near/far").orElseThrow().getChunksCount()).isZero();
         runOk(cluster, "remote.cache -dir=/near");
@@ -78,7 +97,9 @@ class FlakyStorageIT {
 
         storage.forbid("later");
         InProcessCluster.ShellResult closed = cluster.shell("remote.mount -dir=/closed -remote=c/b");
-        assertThat(closed.succeeded()).as("a mount with unreadable content must fail").isFalse();
+        assertThat(closed.succeeded())
+                .as("a mount with unreadable content must fail")
+                .isFalse();
         assertThat(closed.err()).contains("the filer cannot read its files");
     }
 
@@ -89,6 +110,8 @@ class FlakyStorageIT {
 
     private static InputStream get(InProcessCluster cluster) throws IOException, InterruptedException {
         URI file = URI.create("http://" + cluster.filer().http() + "/near/far");
-        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(file).build(), BodyHandlers.ofInputStream()).body();
+        return HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(file).build(), BodyHandlers.ofInputStream())
+                .body();
     }
 }

@@ -81,8 +81,11 @@ public final class InProcessCluster implements AutoCloseable {
 
         private Node(String name, String rack) throws IOException {
             this.name = name;
-            this.member = add(ClusterBuilder.volumeServer(Files.createDirectory(data()), config -> config.withMaxVolumes(SLOTS)
-                    .withListeners(Listeners.on(HOST, ports.http())).withIdentity(ServerIdentity.NONE.in("dc", rack))));
+            this.member = add(ClusterBuilder.volumeServer(
+                    Files.createDirectory(data()),
+                    config -> config.withMaxVolumes(SLOTS)
+                            .withListeners(Listeners.on(HOST, ports.http()))
+                            .withIdentity(ServerIdentity.NONE.in("dc", rack))));
         }
 
         public Path data() {
@@ -140,7 +143,8 @@ public final class InProcessCluster implements AutoCloseable {
         this.runtime = new ClusterRuntime(disk, InstantSource.system(), 2);
         this.channels = new RpcChannels(runtime.rpc());
         this.cluster = new ClusterBuilder(runtime::environment)
-                .add(ClusterBuilder.master(directory.resolve("master"), config -> config.withMaintenance(maintenance))).start();
+                .add(ClusterBuilder.master(directory.resolve("master"), config -> config.withMaintenance(maintenance)))
+                .start();
         this.master = cluster.master().server();
     }
 
@@ -151,8 +155,13 @@ public final class InProcessCluster implements AutoCloseable {
      */
     static Maintenance repairAfter(Duration wait) {
         Maintenance defaults = Maintenance.DEFAULT;
-        return new Maintenance(defaults.garbageThreshold(), defaults.parallelVacuumsPerServer(), defaults.scripts(), defaults.sleepMinutes(),
-                new RepairSettings(wait, 0, 1), EncodingSettings.OFF);
+        return new Maintenance(
+                defaults.garbageThreshold(),
+                defaults.parallelVacuumsPerServer(),
+                defaults.scripts(),
+                defaults.sleepMinutes(),
+                new RepairSettings(wait, 0, 1),
+                EncodingSettings.OFF);
     }
 
     /** Returns the environment that the servers run in. */
@@ -173,16 +182,22 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** Starts a filer and waits until the shell can discover it through the master. */
     public Server startFiler() throws IOException, InterruptedException {
-        Server started = add(ClusterBuilder.filer(directory.resolve("names"), identity()).withoutLocalVolumes()).server();
+        Server started = add(ClusterBuilder.filer(directory.resolve("names"), identity())
+                        .withoutLocalVolumes())
+                .server();
         filer = started;
         files = cluster.files();
-        Await.until("the filer has registered with the master", Await.MAX_TIMEOUT, () -> shell("fs.pwd; fs.ls /").succeeded());
+        Await.until(
+                "the filer has registered with the master",
+                Await.MAX_TIMEOUT,
+                () -> shell("fs.pwd; fs.ls /").succeeded());
         return started;
     }
 
     /** Starts another filer with a separate metadata store. The caller must close it. */
     Server startFiler(String group) throws IOException {
-        return add(ClusterBuilder.filer(directory.resolve("names of " + group), config -> config.withGroup(group)).withoutLocalVolumes())
+        return add(ClusterBuilder.filer(directory.resolve("names of " + group), config -> config.withGroup(group))
+                        .withoutLocalVolumes())
                 .server();
     }
 
@@ -225,8 +240,10 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** Returns the topology reported by the master. */
     public TopologyInfo topology() {
-        return SeaweedGrpc.newBlockingStub(channels.to(master.address())).withDeadlineAfter(30, TimeUnit.SECONDS)
-                .volumeList(VolumeListRequest.getDefaultInstance()).getTopologyInfo();
+        return SeaweedGrpc.newBlockingStub(channels.to(master.address()))
+                .withDeadlineAfter(30, TimeUnit.SECONDS)
+                .volumeList(VolumeListRequest.getDefaultInstance())
+                .getTopologyInfo();
     }
 
     /** Restarts all stopped servers and waits until every server has registered with the master. */
@@ -234,8 +251,14 @@ public final class InProcessCluster implements AutoCloseable {
         for (Node server : servers) {
             if (!server.isRunning()) server.start();
         }
-        Await.until("all volume servers have registered", Await.MAX_TIMEOUT, () -> topology().getDataCenterInfosList().stream()
-                .flatMap(center -> center.getRackInfosList().stream()).mapToInt(RackInfo::getDataNodeInfosCount).sum() == servers.size());
+        Await.until(
+                "all volume servers have registered",
+                Await.MAX_TIMEOUT,
+                () -> topology().getDataCenterInfosList().stream()
+                                .flatMap(center -> center.getRackInfosList().stream())
+                                .mapToInt(RackInfo::getDataNodeInfosCount)
+                                .sum()
+                        == servers.size());
     }
 
     /** Result of running a shell command line. */
@@ -259,18 +282,37 @@ public final class InProcessCluster implements AutoCloseable {
      *
      * @param environment {@code notification.toml} settings, such as {@code WEED_NOTIFICATION_WEBHOOK_ENABLED}
      */
-    ShellResult shell(String line, ByteArrayOutputStream out, Map<String, String> environment) throws IOException, InterruptedException {
+    ShellResult shell(String line, ByteArrayOutputStream out, Map<String, String> environment)
+            throws IOException, InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         try (RpcChannels channels = new RpcChannels(runtime.rpc())) {
             boolean succeeded = new Shell(
-                    new ShellOptions(List.of(master.address()), Optional.empty(), "", Duration.ofSeconds(30), ClientTls.NONE,
-                            () -> Configuration.of(environment)),
-                    new ShellContext(new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8)), new PrintStream(out, true),
-                            new PrintStream(err, true), false, directory.resolve("history"), "test", Ticker.system(), Sleeper.sleeping(),
-                            new ProgressScreen(new PrintStream(OutputStream.nullOutputStream()), () -> false, Ticker.system()),
-                            new SecureRandom(), InstantSource.system()),
-                    channels).run();
-            return new ShellResult(succeeded, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+                            new ShellOptions(
+                                    List.of(master.address()),
+                                    Optional.empty(),
+                                    "",
+                                    Duration.ofSeconds(30),
+                                    ClientTls.NONE,
+                                    () -> Configuration.of(environment)),
+                            new ShellContext(
+                                    new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8)),
+                                    new PrintStream(out, true),
+                                    new PrintStream(err, true),
+                                    false,
+                                    directory.resolve("history"),
+                                    "test",
+                                    Ticker.system(),
+                                    Sleeper.sleeping(),
+                                    new ProgressScreen(
+                                            new PrintStream(OutputStream.nullOutputStream()),
+                                            () -> false,
+                                            Ticker.system()),
+                                    new SecureRandom(),
+                                    InstantSource.system()),
+                            channels)
+                    .run();
+            return new ShellResult(
+                    succeeded, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
         }
     }
 

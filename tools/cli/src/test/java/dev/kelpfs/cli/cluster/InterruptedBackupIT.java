@@ -60,7 +60,9 @@ class InterruptedBackupIT {
                 // Each volume takes a few calls, and the master may have created only one volume per collection so far.
                 assertThat(runs).isGreaterThan(1);
                 try (SavedCluster saved = backup.open(cluster.channels())) {
-                    assertThat(saved.rollBack()).as("no backup has started since").isFalse();
+                    assertThat(saved.rollBack())
+                            .as("no backup has started since")
+                            .isFalse();
                     assertThat(names(saved)).isEqualTo(after);
                     assertThat(saved.volumes().volumes()).hasSizeGreaterThan(2);
                 }
@@ -69,16 +71,23 @@ class InterruptedBackupIT {
         }
     }
 
-    private static void assertDeletedVolumesAreDropped(BackupDirectory backup, InProcessCluster cluster, FilerClient filer) throws Exception {
+    private static void assertDeletedVolumesAreDropped(
+            BackupDirectory backup, InProcessCluster cluster, FilerClient filer) throws Exception {
         for (String name : List.of("vacuumed", "stays")) {
-            filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/").setName(name).setIsDeleteData(true).build());
+            filer.delete(DeleteEntryRequest.newBuilder()
+                    .setDirectory("/")
+                    .setName(name)
+                    .setIsDeleteData(true)
+                    .build());
         }
         InProcessCluster.ShellResult deleted = cluster.shell("lock; collection.delete -collection=v -apply; unlock");
         assertThat(deleted.succeeded()).as(deleted.err()).isTrue();
         Saved last = backup.save(cluster, filer);
         assertThat(last.report().isComplete()).as(last.problems().toString()).isTrue();
         try (SavedCluster saved = backup.open(cluster.channels())) {
-            assertThat(saved.volumes().volumes()).isNotEmpty().noneMatch(copy -> copy.name().collection().text().equals("v"));
+            assertThat(saved.volumes().volumes())
+                    .isNotEmpty()
+                    .noneMatch(copy -> copy.name().collection().text().equals("v"));
             assertThat(names(saved)).containsExactly("/appended", "/new");
         }
     }
@@ -88,10 +97,11 @@ class InterruptedBackupIT {
         BackupDirectory backup = new BackupDirectory(directory.path());
         try (InProcessCluster cluster = new InProcessCluster(data, InProcessCluster.NO_REPAIR)) {
             InProcessCluster.Node server = cluster.startServer("data", "r1");
-            try (FilerClient filer = BackupDirectory.connect(cluster); SavedCluster saved = backup.open(cluster.channels())) {
+            try (FilerClient filer = BackupDirectory.connect(cluster);
+                    SavedCluster saved = backup.open(cluster.channels())) {
                 store(filer, "/f", "");
                 store(filer, "/other", "");
-                Set<Long> volumes = saved.metadata().save(filer, () -> { }).volumes();
+                Set<Long> volumes = saved.metadata().save(filer, () -> {}).volumes();
                 replace(filer, "/f", "");
                 filer.rename("/f", "/moved");
                 filer.rename("/moved", "/twice");
@@ -106,7 +116,7 @@ class InterruptedBackupIT {
     }
 
     private static void update(SavedCluster saved, Set<Long> volumes, InProcessCluster.Node server) throws IOException {
-        for (long id : volumes) saved.volumes().update(new VolumeId((int) id), server.grpc(), (_, _) -> { });
+        for (long id : volumes) saved.volumes().update(new VolumeId((int) id), server.grpc(), (_, _) -> {});
     }
 
     /** Returns the paths of all saved files, asserting that each one's data is in the backup. */
@@ -115,7 +125,9 @@ class InterruptedBackupIT {
         saved.metadata().read(record -> {
             String path = EntryWalk.join(record.getDir(), record.getEntry().getName());
             if (record.getEntry().getChunksCount() == 0) return;
-            assertThat(saved.hasAll(record.getEntry().getChunksList())).as("data of " + path).isTrue();
+            assertThat(saved.hasAll(record.getEntry().getChunksList()))
+                    .as("data of " + path)
+                    .isTrue();
             names.add(path);
         });
         return names;
@@ -124,8 +136,10 @@ class InterruptedBackupIT {
     private static void store(FilerClient filer, String path, String collection) throws IOException {
         Placement place = collection.isEmpty() ? Placement.DEFAULT : Placement.DEFAULT.inCollection(collection);
         FileChunk chunk = filer.data().write(path, new byte[5000], 0, place, false);
-        filer.create(CreateEntryRequest.newBuilder().setDirectory("/")
-                .setEntry(Entry.newBuilder().setName(path.substring(1)).addChunks(chunk)).build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/")
+                .setEntry(Entry.newBuilder().setName(path.substring(1)).addChunks(chunk))
+                .build());
     }
 
     /**
@@ -145,8 +159,8 @@ class InterruptedBackupIT {
      *
      * @return false if it crashed
      */
-    private static boolean saveUntilCall(int number, BackupDirectory backup, InProcessCluster cluster, FilerClient filer)
-            throws IOException {
+    private static boolean saveUntilCall(
+            int number, BackupDirectory backup, InProcessCluster cluster, FilerClient filer) throws IOException {
         try (FaultyCalls calls = new FaultyCalls(cluster, number, CrashPoint.CLIENT_DURING)) {
             try {
                 backup.save(cluster, filer, calls.channels(), problem -> {

@@ -62,7 +62,12 @@ class InterruptedEncodingIT {
     private static final int CASES = 2;
     private static final int NEVER = 0;
 
-    private enum Operation { ENCODE, BALANCE, REBUILD, DECODE }
+    private enum Operation {
+        ENCODE,
+        BALANCE,
+        REBUILD,
+        DECODE
+    }
 
     private record Case(Operation operation, int call, CrashPoint crashPoint) {}
 
@@ -121,7 +126,7 @@ class InterruptedEncodingIT {
         }
 
         private EcContext context(RpcChannels channels) {
-            return new EcContext(channels, cluster.random(), this::view, () -> true, Thread::sleep, _ -> { });
+            return new EcContext(channels, cluster.random(), this::view, () -> true, Thread::sleep, _ -> {});
         }
 
         /**
@@ -134,7 +139,9 @@ class InterruptedEncodingIT {
             calls.put(Operation.ENCODE, interrupted(Operation.ENCODE, chosen, this::encode));
             complete("encoded", this::encode, () -> {
                 VolumeShards ecVolume = view().ecVolumes().get(id);
-                return ecVolume != null && ecVolume.missing() == 0 && !view().plain().containsKey(id);
+                return ecVolume != null
+                        && ecVolume.missing() == 0
+                        && !view().plain().containsKey(id);
             });
             assertThat(files.onDisk("\\.dat")).isEmpty();
             balanceAndAssertNoDuplicates();
@@ -152,8 +159,12 @@ class InterruptedEncodingIT {
             balanceAndAssertNoDuplicates();
 
             calls.put(Operation.DECODE, interrupted(Operation.DECODE, chosen, this::decode));
-            complete("decoded", this::decode, () -> !view().ecVolumes().containsKey(id) && view().plain().containsKey(id)
-                    && files.onDisk("\\.ec.*").isEmpty());
+            complete(
+                    "decoded",
+                    this::decode,
+                    () -> !view().ecVolumes().containsKey(id)
+                            && view().plain().containsKey(id)
+                            && files.onDisk("\\.ec.*").isEmpty());
             assertThat(files.onDisk("\\.dat")).hasSize(1);
             markWritable();
             restoreReplica();
@@ -168,7 +179,8 @@ class InterruptedEncodingIT {
         private void balance(EcContext context) throws StepFailedException, InterruptedException {
             Predicate<VolumeShards> selected = volume -> volume.id().equals(id);
             ShardBalancing balancing = new ShardBalancing(context);
-            for (ShardBalance.Steps steps : ShardBalance.plan(balancing.mountLeftovers(view(), selected), selected)) balancing.apply(steps);
+            for (ShardBalance.Steps steps : ShardBalance.plan(balancing.mountLeftovers(view(), selected), selected))
+                balancing.apply(steps);
         }
 
         private void rebuild(EcContext context) throws StepFailedException, InterruptedException {
@@ -209,9 +221,12 @@ class InterruptedEncodingIT {
          */
         private void balanceAndAssertNoDuplicates() throws Exception {
             balance(context(cluster.channels()));
-            assertThat(files.onDisk("\\.ec[0-9]+")).extracting(Path::getFileName)
-                    .hasSize(ShardRatio.DEFAULT.total()).doesNotHaveDuplicates();
-            assertThat(view().ecVolumes().get(id).shards().values()).allMatch(shards -> Integer.bitCount(shards) <= LOST);
+            assertThat(files.onDisk("\\.ec[0-9]+"))
+                    .extracting(Path::getFileName)
+                    .hasSize(ShardRatio.DEFAULT.total())
+                    .doesNotHaveDuplicates();
+            assertThat(view().ecVolumes().get(id).shards().values())
+                    .allMatch(shards -> Integer.bitCount(shards) <= LOST);
         }
 
         /** Moves all shards of one server to another, leaving duplicates on both. */
@@ -221,12 +236,21 @@ class InterruptedEncodingIT {
             Collections.shuffle(holders, random);
             ServerAddress from = holders.getFirst();
             ServerAddress to = holders.getLast();
-            List<Integer> moved = IntStream.range(0, ShardRatio.DEFAULT.total()).filter(shard -> (shards.get(from) >> shard & 1) == 1)
-                    .boxed().toList();
-            VolumeServerGrpc.VolumeServerBlockingStub stub = VolumeServerGrpc.newBlockingStub(cluster.channels().to(to));
-            stub.volumeEcShardsCopy(VolumeEcShardsCopyRequest.newBuilder().setVolumeId(id.bits()).addAllShardIds(moved)
-                    .setSourceDataNode(from.toString()).build());
-            stub.volumeEcShardsMount(VolumeEcShardsMountRequest.newBuilder().setVolumeId(id.bits()).addAllShardIds(moved).build());
+            List<Integer> moved = IntStream.range(0, ShardRatio.DEFAULT.total())
+                    .filter(shard -> (shards.get(from) >> shard & 1) == 1)
+                    .boxed()
+                    .toList();
+            VolumeServerGrpc.VolumeServerBlockingStub stub =
+                    VolumeServerGrpc.newBlockingStub(cluster.channels().to(to));
+            stub.volumeEcShardsCopy(VolumeEcShardsCopyRequest.newBuilder()
+                    .setVolumeId(id.bits())
+                    .addAllShardIds(moved)
+                    .setSourceDataNode(from.toString())
+                    .build());
+            stub.volumeEcShardsMount(VolumeEcShardsMountRequest.newBuilder()
+                    .setVolumeId(id.bits())
+                    .addAllShardIds(moved)
+                    .build());
             removeShards(from, moved.subList(1, moved.size()));
             Await.until("the master has the new shard locations", Await.MAX_TIMEOUT, () -> {
                 Map<ServerAddress, Integer> now = view().ecVolumes().get(id).shards();
@@ -243,9 +267,15 @@ class InterruptedEncodingIT {
             ShardPlacement.Move move = new ShardPlacement.Move(shard, holders.getFirst(), holders.getLast());
             AtomicBoolean held = new AtomicBoolean(true);
             EcContext losing = new EcContext(
-                    cluster.channels(), cluster.random(), this::view, () -> held.getAndSet(false), Thread::sleep, _ -> { });
-            assertThatThrownBy(() -> new ShardBalancing(losing).apply(
-                    new ShardBalance.Steps(volume, List.of(), Map.of(), List.of(move)))).hasMessageContaining("admin lock lost");
+                    cluster.channels(),
+                    cluster.random(),
+                    this::view,
+                    () -> held.getAndSet(false),
+                    Thread::sleep,
+                    _ -> {});
+            assertThatThrownBy(() -> new ShardBalancing(losing)
+                            .apply(new ShardBalance.Steps(volume, List.of(), Map.of(), List.of(move))))
+                    .hasMessageContaining("admin lock lost");
             assertThat(files.onDisk("\\.ec[0-9]+")).hasSize(ShardRatio.DEFAULT.total() + 1);
             balanceAndAssertNoDuplicates();
         }
@@ -256,21 +286,32 @@ class InterruptedEncodingIT {
             Collections.shuffle(shards, random);
             List<Integer> lost = shards.subList(0, LOST);
             for (ServerAddress server : view().ecVolumes().get(id).shards().keySet()) removeShards(server, lost);
-            Await.until("the master detects the missing shards", Await.MAX_TIMEOUT,
+            Await.until(
+                    "the master detects the missing shards",
+                    Await.MAX_TIMEOUT,
                     () -> Integer.bitCount(view().ecVolumes().get(id).missing()) == LOST);
         }
 
         private void removeShards(ServerAddress server, List<Integer> shards) {
-            VolumeServerGrpc.VolumeServerBlockingStub stub = VolumeServerGrpc.newBlockingStub(cluster.channels().to(server));
-            stub.volumeEcShardsUnmount(VolumeEcShardsUnmountRequest.newBuilder().setVolumeId(id.bits()).addAllShardIds(shards).build());
-            stub.volumeEcShardsDelete(VolumeEcShardsDeleteRequest.newBuilder().setVolumeId(id.bits()).addAllShardIds(shards).build());
+            VolumeServerGrpc.VolumeServerBlockingStub stub =
+                    VolumeServerGrpc.newBlockingStub(cluster.channels().to(server));
+            stub.volumeEcShardsUnmount(VolumeEcShardsUnmountRequest.newBuilder()
+                    .setVolumeId(id.bits())
+                    .addAllShardIds(shards)
+                    .build());
+            stub.volumeEcShardsDelete(VolumeEcShardsDeleteRequest.newBuilder()
+                    .setVolumeId(id.bits())
+                    .addAllShardIds(shards)
+                    .build());
         }
 
         /** Marks the volume writable. A decode interrupted at its last call leaves this step to the administrator. */
         private void markWritable() {
             ServerAddress server = view().plain().get(id).getFirst().server();
             VolumeServerGrpc.newBlockingStub(cluster.channels().to(server))
-                    .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(id.bits()).build());
+                    .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder()
+                            .setVolumeId(id.bits())
+                            .build());
         }
 
         /** Restores the second replica. A decoded volume has only one, and needs both to accept writes. */
@@ -278,7 +319,9 @@ class InterruptedEncodingIT {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
             Await.until("there are two replicas", Await.MAX_TIMEOUT, () -> {
                 ClusterView now = ClusterView.of(cluster.topology(), Set.of());
-                for (VolumeStep step : RepairPlanner.plan(now, volume -> volume.id().equals(id))) runner.run(step, () -> true, _ -> { });
+                for (VolumeStep step :
+                        RepairPlanner.plan(now, volume -> volume.id().equals(id)))
+                    runner.run(step, () -> true, _ -> {});
                 return view().plain().get(id).size() == 2;
             });
         }

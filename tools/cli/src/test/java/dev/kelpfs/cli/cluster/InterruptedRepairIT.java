@@ -43,7 +43,10 @@ class InterruptedRepairIT {
     private static final int FILES = 8;
     private static final int CASES = 2;
 
-    private enum Operation { RESTORE, MOVE }
+    private enum Operation {
+        RESTORE,
+        MOVE
+    }
 
     private record Case(Operation operation, int call, CrashPoint crashPoint) {}
 
@@ -63,7 +66,9 @@ class InterruptedRepairIT {
             });
             assertThat(cases).hasSizeGreaterThan(20);
             Collections.shuffle(cases, new Random(seed.value()));
-            for (Case chosen : cases.stream().limit(Long.getLong(SeededRounds.ROUNDS_PROPERTY, CASES)).toList()) {
+            for (Case chosen : cases.stream()
+                    .limit(Long.getLong(SeededRounds.ROUNDS_PROPERTY, CASES))
+                    .toList()) {
                 try {
                     scenario.run(chosen);
                 } catch (Exception | AssertionError failed) {
@@ -91,7 +96,9 @@ class InterruptedRepairIT {
         }
 
         private List<VolumeStep> plan() {
-            return RepairPlanner.plan(ClusterView.of(cluster.topology(), Set.of()), volume -> volume.id().equals(id));
+            return RepairPlanner.plan(
+                    ClusterView.of(cluster.topology(), Set.of()),
+                    volume -> volume.id().equals(id));
         }
 
         /**
@@ -101,16 +108,23 @@ class InterruptedRepairIT {
          */
         Map<Operation, Integer> run(Case chosen) throws Exception {
             Map<Operation, Integer> calls = new EnumMap<>(Operation.class);
-            VolumeServerGrpc.newBlockingStub(cluster.channels().to(volume().servers().getFirst().address()))
-                    .volumeDelete(VolumeDeleteRequest.newBuilder().setVolumeId(id.bits()).build());
-            VolumeStep restore = Await.value("the missing replica is detected", Await.MAX_TIMEOUT, () -> plan().stream().findFirst());
+            VolumeServerGrpc.newBlockingStub(
+                            cluster.channels().to(volume().servers().getFirst().address()))
+                    .volumeDelete(VolumeDeleteRequest.newBuilder()
+                            .setVolumeId(id.bits())
+                            .build());
+            VolumeStep restore = Await.value(
+                    "the missing replica is detected",
+                    Await.MAX_TIMEOUT,
+                    () -> plan().stream().findFirst());
             calls.put(Operation.RESTORE, interrupted(Operation.RESTORE, chosen, restore));
             complete();
 
             calls.put(Operation.MOVE, interrupted(Operation.MOVE, chosen, move()));
             complete();
             files.delete(volume().servers().getLast().address().http(), files.first());
-            files.post(volume().servers().getFirst().address().http(), files.freshId(next++), new byte[] {1, (byte) next});
+            files.post(
+                    volume().servers().getFirst().address().http(), files.freshId(next++), new byte[] {1, (byte) next});
             return calls;
         }
 
@@ -118,7 +132,9 @@ class InterruptedRepairIT {
             ReplicatedVolume volume = volume();
             VolumeReplica replica = volume.replicas().getFirst();
             StorageServer free = ClusterView.of(cluster.topology(), Set.of()).servers().stream()
-                    .filter(server -> !volume.isOn(server)).findFirst().orElseThrow();
+                    .filter(server -> !volume.isOn(server))
+                    .findFirst()
+                    .orElseThrow();
             return new VolumeStep.Move(volume, replica, free, "test");
         }
 
@@ -126,7 +142,7 @@ class InterruptedRepairIT {
         void loseLockDuringMove() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
             VolumeStep move = move();
-            assertThatThrownBy(() -> runner.run(move, () -> false, _ -> { })).hasMessageContaining("admin lock lost");
+            assertThatThrownBy(() -> runner.run(move, () -> false, _ -> {})).hasMessageContaining("admin lock lost");
             assertThat(files.onDisk("\\.dat")).hasSize(3);
             complete();
         }
@@ -135,7 +151,7 @@ class InterruptedRepairIT {
             int at = operation == chosen.operation ? chosen.call : 0;
             try (FaultyCalls calls = new FaultyCalls(cluster, at, chosen.crashPoint)) {
                 try {
-                    new StepRunner(calls.channels(), cluster.random(), 0).run(step, () -> true, _ -> { });
+                    new StepRunner(calls.channels(), cluster.random(), 0).run(step, () -> true, _ -> {});
                 } catch (StepFailedException expected) {
                     if (!calls.hasTriggered()) throw expected;
                 }
@@ -149,16 +165,23 @@ class InterruptedRepairIT {
         private void complete() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
             Await.until("there are two replicas", Await.MAX_TIMEOUT, () -> {
-                for (VolumeStep step : plan()) runner.run(step, () -> true, _ -> { });
+                for (VolumeStep step : plan()) runner.run(step, () -> true, _ -> {});
                 return volume().replicas().size() == 2 && plan().isEmpty();
             });
             // An interrupted move leaves its source read-only.
             for (StorageServer server : volume().servers()) {
                 VolumeServerGrpc.newBlockingStub(cluster.channels().to(server.address()))
-                        .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(id.bits()).build());
+                        .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder()
+                                .setVolumeId(id.bits())
+                                .build());
             }
-            ReplicaReconciler.Result result = new ReplicaReconciler(cluster.channels(), cluster.random()).reconcile(
-                    id, volume().servers().stream().map(StorageServer::address).toList(), ReplicaReconciler.Mode.COMPARE);
+            ReplicaReconciler.Result result = new ReplicaReconciler(cluster.channels(), cluster.random())
+                    .reconcile(
+                            id,
+                            volume().servers().stream()
+                                    .map(StorageServer::address)
+                                    .toList(),
+                            ReplicaReconciler.Mode.COMPARE);
             assertThat(result.equal()).as(result.text()).isTrue();
             files.awaitAsStored("once repaired");
         }

@@ -26,12 +26,15 @@ class InterruptedRestoreIT {
     private static final int MAX_CALLS = 500;
 
     @Test
-    void eachRunResumesPreviousOne(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
+    void eachRunResumesPreviousOne(TestDirectory directory, TestDirectory first, TestDirectory second)
+            throws Exception {
         BackupDirectory backup = new BackupDirectory(directory.path());
-        try (InProcessCluster old = new InProcessCluster(first); InProcessCluster next = new InProcessCluster(second)) {
+        try (InProcessCluster old = new InProcessCluster(first);
+                InProcessCluster next = new InProcessCluster(second)) {
             old.startServer("data", "r1");
             next.startServer("data", "r1");
-            try (FilerClient from = BackupDirectory.connect(old); FilerClient to = BackupDirectory.connect(next)) {
+            try (FilerClient from = BackupDirectory.connect(old);
+                    FilerClient to = BackupDirectory.connect(next)) {
                 for (int i = 0; i < FILES; i++) store(from, "/saved/" + i, "c" + i);
                 store(from, "/saved/last/file", "");
                 save(backup, old, from);
@@ -43,47 +46,74 @@ class InterruptedRestoreIT {
                     crashAt += 3;
                 }
                 assertThat(runs).isGreaterThan(3);
-                for (int i = 0; i < FILES; i++) assertThat(content(to, "/saved/" + i)).isEqualTo("content of /saved/" + i);
+                for (int i = 0; i < FILES; i++)
+                    assertThat(content(to, "/saved/" + i)).isEqualTo("content of /saved/" + i);
 
                 // The backup now belongs to the new cluster, so the old cluster cannot overwrite it.
-                assertThatThrownBy(() -> save(backup, old, from)).hasMessageContaining("holds the backup of another cluster");
+                assertThatThrownBy(() -> save(backup, old, from))
+                        .hasMessageContaining("holds the backup of another cluster");
                 save(backup, next, to);
-                assertThatThrownBy(() -> restoreUntilCall(0, backup, next, to)).hasMessageContaining("the cluster already has volumes");
+                assertThatThrownBy(() -> restoreUntilCall(0, backup, next, to))
+                        .hasMessageContaining("the cluster already has volumes");
             }
         }
     }
 
     /** A second run must not overwrite entries that the first run restored and users have since changed. */
     @Test
-    void rejectedEntryCanBeRestoredLater(TestDirectory directory, TestDirectory first, TestDirectory second) throws Exception {
+    void rejectedEntryCanBeRestoredLater(TestDirectory directory, TestDirectory first, TestDirectory second)
+            throws Exception {
         BackupDirectory backup = new BackupDirectory(directory.path());
-        try (InProcessCluster old = new InProcessCluster(first); InProcessCluster next = new InProcessCluster(second)) {
+        try (InProcessCluster old = new InProcessCluster(first);
+                InProcessCluster next = new InProcessCluster(second)) {
             old.startServer("data", "r1");
             next.startServer("data", "r1");
-            try (FilerClient from = BackupDirectory.connect(old); FilerClient to = BackupDirectory.connect(next)) {
+            try (FilerClient from = BackupDirectory.connect(old);
+                    FilerClient to = BackupDirectory.connect(next)) {
                 store(from, "/a", "");
                 store(from, "/deleted", "");
                 store(from, "/etc/later", "");
                 save(backup, old, from);
-                to.create(CreateEntryRequest.newBuilder().setDirectory("/etc/later").setEntry(Entry.newBuilder().setName("in the way")
-                        .setIsDirectory(true)).build());
+                to.create(CreateEntryRequest.newBuilder()
+                        .setDirectory("/etc/later")
+                        .setEntry(Entry.newBuilder().setName("in the way").setIsDirectory(true))
+                        .build());
                 assertThatThrownBy(() -> restoreUntilCall(0, backup, next, to)).hasMessageContaining("/etc/later");
                 assertThat(content(to, "/a")).isEqualTo("content of /a");
                 Entry changed = to.find("/a").orElseThrow();
-                to.create(CreateEntryRequest.newBuilder().setDirectory("/").setEntry(changed.toBuilder()
-                        .setAttributes(changed.getAttributes().toBuilder().setUid(77))).build());
+                to.create(CreateEntryRequest.newBuilder()
+                        .setDirectory("/")
+                        .setEntry(changed.toBuilder()
+                                .setAttributes(
+                                        changed.getAttributes().toBuilder().setUid(77)))
+                        .build());
 
-                to.delete(DeleteEntryRequest.newBuilder().setDirectory("/").setName("deleted").setIsDeleteData(true).build());
-                to.delete(DeleteEntryRequest.newBuilder().setDirectory("/etc").setName("later").setIsRecursive(true).build());
+                to.delete(DeleteEntryRequest.newBuilder()
+                        .setDirectory("/")
+                        .setName("deleted")
+                        .setIsDeleteData(true)
+                        .build());
+                to.delete(DeleteEntryRequest.newBuilder()
+                        .setDirectory("/etc")
+                        .setName("later")
+                        .setIsRecursive(true)
+                        .build());
                 assertThat(restoreUntilCall(0, backup, next, to)).isTrue();
                 assertThat(content(to, "/etc/later")).isEqualTo("content of /etc/later");
                 assertThat(to.find("/deleted")).as("its data was deleted").isEmpty();
                 assertThat(to.find("/a").orElseThrow().getAttributes().getUid()).isEqualTo(77);
 
                 // This resembles a filer that has lost its metadata, which must not wipe out the backup.
-                to.delete(DeleteEntryRequest.newBuilder().setDirectory("/").setName("a").build());
-                to.delete(DeleteEntryRequest.newBuilder().setDirectory("/etc").setName("later").build());
-                assertThatThrownBy(() -> save(backup, next, to)).hasMessageContaining("the filer has no files with data");
+                to.delete(DeleteEntryRequest.newBuilder()
+                        .setDirectory("/")
+                        .setName("a")
+                        .build());
+                to.delete(DeleteEntryRequest.newBuilder()
+                        .setDirectory("/etc")
+                        .setName("later")
+                        .build());
+                assertThatThrownBy(() -> save(backup, next, to))
+                        .hasMessageContaining("the filer has no files with data");
             }
         }
     }
@@ -93,8 +123,10 @@ class InterruptedRestoreIT {
         byte[] content = ("content of " + path).getBytes();
         Placement place = collection.isEmpty() ? Placement.DEFAULT : Placement.DEFAULT.inCollection(collection);
         FileChunk chunk = filer.data().write(path, content, 0, place, false);
-        filer.create(CreateEntryRequest.newBuilder().setDirectory(slash == 0 ? "/" : path.substring(0, slash))
-                .setEntry(Entry.newBuilder().setName(path.substring(slash + 1)).addChunks(chunk)).build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(slash == 0 ? "/" : path.substring(0, slash))
+                .setEntry(Entry.newBuilder().setName(path.substring(slash + 1)).addChunks(chunk))
+                .build());
     }
 
     private static String content(FilerClient filer, String path) throws IOException {
@@ -113,8 +145,8 @@ class InterruptedRestoreIT {
      *
      * @return false if it crashed
      */
-    private static boolean restoreUntilCall(int number, BackupDirectory backup, InProcessCluster cluster, FilerClient filer)
-            throws IOException {
+    private static boolean restoreUntilCall(
+            int number, BackupDirectory backup, InProcessCluster cluster, FilerClient filer) throws IOException {
         try (FaultyCalls calls = new FaultyCalls(cluster, number, CrashPoint.CLIENT_DURING)) {
             try {
                 return backup.restore(cluster, filer, calls.channels());

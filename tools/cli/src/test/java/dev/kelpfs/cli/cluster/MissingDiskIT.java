@@ -31,7 +31,8 @@ class MissingDiskIT {
         QuotaDisk disk = new QuotaDisk();
         try (InProcessCluster cluster = new InProcessCluster(directory, disk)) {
             InProcessCluster.Node server = cluster.startServer("disk", "rack");
-            try (FilerClient filer = FilerClient.connect(FilerClientOptions.of(cluster.startFiler().address()))) {
+            try (FilerClient filer = FilerClient.connect(
+                    FilerClientOptions.of(cluster.startFiler().address()))) {
                 byte[] content = new byte[50_000];
                 filer.data().store("/kept", new ByteArrayInputStream(content), Entry.getDefaultInstance());
                 Path elsewhere = directory.resolve("elsewhere");
@@ -40,8 +41,12 @@ class MissingDiskIT {
                 Files.createDirectory(server.data());
                 server.start();
 
-                Await.until("the check reports the server and its missing volumes", Await.MAX_TIMEOUT, () -> cluster.shell("cluster.check").out()
-                        .contains("volume server " + server.address() + " has been missing volume"));
+                Await.until(
+                        "the check reports the server and its missing volumes",
+                        Await.MAX_TIMEOUT,
+                        () -> cluster.shell("cluster.check")
+                                .out()
+                                .contains("volume server " + server.address() + " has been missing volume"));
                 cluster.shell("lock; volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries");
                 assertThat(filer.find("/kept")).as("its data may come back").isPresent();
 
@@ -50,7 +55,10 @@ class MissingDiskIT {
                 Files.move(elsewhere, server.data());
                 server.start();
                 Await.until("the file can be read again", Await.MAX_TIMEOUT, () -> isReadable(filer, content.length));
-                Await.until("nothing is missing", Await.MAX_TIMEOUT, () -> !cluster.shell("cluster.check").out().contains("has been missing"));
+                Await.until(
+                        "nothing is missing",
+                        Await.MAX_TIMEOUT,
+                        () -> !cluster.shell("cluster.check").out().contains("has been missing"));
 
                 // This time the disk is lost permanently.
                 server.stop();
@@ -59,19 +67,31 @@ class MissingDiskIT {
                 server.start();
                 // Wait first: otherwise the volumes from the first outage may still be recorded and would be forgotten
                 // instead.
-                Await.until("the check reports the missing volumes again", Await.MAX_TIMEOUT, () -> cluster.shell("cluster.check").out()
-                        .contains("volume server " + server.address() + " has been missing volume"));
-                Await.until("the missing volumes are forgotten", Await.MAX_TIMEOUT, () -> cluster.shell("cluster.forget -missing -node=" + server.address())
-                        .out().matches("[1-9]\\d* missing volumes? of \\S+ forgotten\n"));
-                InProcessCluster.ShellResult checked = cluster.shell("lock; volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries");
-                assertThat(filer.find("/kept")).as(checked.out() + checked.err()).isEmpty();
+                Await.until(
+                        "the check reports the missing volumes again",
+                        Await.MAX_TIMEOUT,
+                        () -> cluster.shell("cluster.check")
+                                .out()
+                                .contains("volume server " + server.address() + " has been missing volume"));
+                Await.until(
+                        "the missing volumes are forgotten",
+                        Await.MAX_TIMEOUT,
+                        () -> cluster.shell("cluster.forget -missing -node=" + server.address())
+                                .out()
+                                .matches("[1-9]\\d* missing volumes? of \\S+ forgotten\n"));
+                InProcessCluster.ShellResult checked =
+                        cluster.shell("lock; volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries");
+                assertThat(filer.find("/kept"))
+                        .as(checked.out() + checked.err())
+                        .isEmpty();
                 assertFullDiskGetsNoWrites(cluster, filer, disk, server.data());
             }
         }
     }
 
     /** Regression test: the full server rejected writes, but the master kept assigning files to it. */
-    private static void assertFullDiskGetsNoWrites(InProcessCluster cluster, FilerClient filer, QuotaDisk disk, Path full) throws Exception {
+    private static void assertFullDiskGetsNoWrites(
+            InProcessCluster cluster, FilerClient filer, QuotaDisk disk, Path full) throws Exception {
         cluster.startServer("other", "rack");
         disk.full = full;
         Await.until("all files go to the server with free space", Await.MAX_TIMEOUT, () -> {

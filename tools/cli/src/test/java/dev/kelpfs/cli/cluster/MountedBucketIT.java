@@ -50,13 +50,25 @@ class MountedBucketIT {
             }
             cluster.startServer("data", "r1");
             try (FilerClient filer = BackupDirectory.connect(cluster)) {
-                runOk(cluster, "remote.configure -name=c -s3.endpoint=" + storage.endpoint() + "; remote.mount -dir=/near -remote=c/b");
-                assertThat(cluster.shell("remote.configure -name=c -delete").err()).contains("is still mounted at /near");
+                runOk(
+                        cluster,
+                        "remote.configure -name=c -s3.endpoint=" + storage.endpoint()
+                                + "; remote.mount -dir=/near -remote=c/b");
+                assertThat(cluster.shell("remote.configure -name=c -delete").err())
+                        .contains("is still mounted at /near");
                 runOk(cluster, "remote.cache -dir=/near -include=read; remote.cache -dir=/near -include=vanishes");
                 changeBothSides(filer, storage);
                 try (WriteBack writing = WriteBack.start(
-                        filer, "/near", 0, Optional.empty(), InstantSource.system(), Ticker.system(), new SplittableRandom(1))) {
-                    Await.until("the first copy is done, " + writing, Await.MAX_TIMEOUT,
+                        filer,
+                        "/near",
+                        0,
+                        Optional.empty(),
+                        InstantSource.system(),
+                        Ticker.system(),
+                        new SplittableRandom(1))) {
+                    Await.until(
+                            "the first copy is done, " + writing,
+                            Await.MAX_TIMEOUT,
                             () -> storage.has("ours", bytes("changed here later")));
                     link(filer, "linked", "/album/link");
                     filer.rename("/near/moved", "/album/moved");
@@ -65,14 +77,20 @@ class MountedBucketIT {
                     filer.rename("/near/read", "/album/read");
                     delete(filer, "linked");
                     delete(filer, "deleted");
-                    Await.until("the remote holds only objects that are still mounted or may be needed, " + storage.keys(), Await.MAX_TIMEOUT,
+                    Await.until(
+                            "the remote holds only objects that are still mounted or may be needed, " + storage.keys(),
+                            Await.MAX_TIMEOUT,
                             () -> storage.keys().equals(Set.of("linked", "other", "ours", "theirs", "vanishes")));
-                    Await.until("the newer remote change wins", Await.MAX_TIMEOUT,
+                    Await.until(
+                            "the newer remote change wins",
+                            Await.MAX_TIMEOUT,
                             () -> content(filer, "/near/theirs").equals("replaced there later"));
                 }
                 for (String name : new String[] {"moved", "dir/below", "dir/deep/er", "read"}) {
                     assertThat(content(filer, "/album/" + name)).isEqualTo(name);
-                    assertThat(filer.find("/album/" + name).orElseThrow().hasRemoteEntry()).as("%s is independent", name).isFalse();
+                    assertThat(filer.find("/album/" + name).orElseThrow().hasRemoteEntry())
+                            .as("%s is independent", name)
+                            .isFalse();
                 }
                 assertThat(content(filer, "/album/link")).isEqualTo("linked");
                 assertThat(content(filer, "/near/other")).isEqualTo("renamed");
@@ -93,18 +111,23 @@ class MountedBucketIT {
     }
 
     /** Tests one-off updates of the bucket while write-back is not running. */
-    private static void assertOneOffSync(InProcessCluster cluster, FilerClient filer, FlakyStorage storage) throws Exception {
+    private static void assertOneOffSync(InProcessCluster cluster, FilerClient filer, FlakyStorage storage)
+            throws Exception {
         storage.store("unread", bytes("unread"));
         runOk(cluster, "remote.meta.sync -dir=/near; fs.mv /near/unread /album");
         storage.store("of others", bytes("of others"));
         store(filer, "/near/new/file", "new");
         store(filer, "/near/new/draft.tmp", "new");
-        assertThat(cluster.shell("remote.copy.local -dir=/near -exclude=*.tmp -delete -dryRun").out())
-                .contains("COPY: /near/new/file\n", "DELETE: /near/of others\n").doesNotContain("draft", "/near/ours");
+        assertThat(cluster.shell("remote.copy.local -dir=/near -exclude=*.tmp -delete -dryRun")
+                        .out())
+                .contains("COPY: /near/new/file\n", "DELETE: /near/of others\n")
+                .doesNotContain("draft", "/near/ours");
         assertThat(storage.keys()).contains("of others").doesNotContain("new/file");
         runOk(cluster, "remote.copy.local -dir=/near -exclude=*.tmp -delete");
         assertThat(storage.has("new/file", bytes("new"))).isTrue();
-        assertThat(storage.keys()).doesNotContain("of others", "new/draft.tmp").contains("ours", "theirs", "other", "unread");
+        assertThat(storage.keys())
+                .doesNotContain("of others", "new/draft.tmp")
+                .contains("ours", "theirs", "other", "unread");
         assertThat(content(filer, "/album/unread")).isEqualTo("unread");
         storage.store("new/file", bytes("replaced there"));
         runOk(cluster, "remote.copy.local -dir=/near/new -include=file -forceUpdate");
@@ -114,13 +137,17 @@ class MountedBucketIT {
         storage.delete("unread");
     }
 
-    private static void assertKeepsContentLostRemotely(InProcessCluster cluster, FilerClient filer, FlakyStorage storage)
-            throws Exception {
+    private static void assertKeepsContentLostRemotely(
+            InProcessCluster cluster, FilerClient filer, FlakyStorage storage) throws Exception {
         storage.store("replaced", bytes("first"));
         runOk(cluster, "remote.meta.sync -dir=/near -statFiles");
         storage.store("replaced", bytes("second"));
-        HttpResponse<String> response = HttpClient.newHttpClient().send(
-                HttpRequest.newBuilder(URI.create("http://" + cluster.filer().http() + "/near/replaced")).build(), BodyHandlers.ofString());
+        HttpResponse<String> response = HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(
+                                        URI.create("http://" + cluster.filer().http() + "/near/replaced"))
+                                .build(),
+                        BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(409);
         assertThat(response.body()).contains("was replaced in remote storage");
         storage.store("vanishes", bytes("something else"));
@@ -138,17 +165,31 @@ class MountedBucketIT {
             throws Exception {
         runOk(cluster, "remote.mount -dir=/buckets/kept -remote=c/b -metadataStrategy=lazy");
         try (WriteBack writing = WriteBack.start(
-                filer, "/buckets/kept", 0, Optional.empty(), InstantSource.system(), Ticker.system(), new SplittableRandom(1))) {
+                filer,
+                "/buckets/kept",
+                0,
+                Optional.empty(),
+                InstantSource.system(),
+                Ticker.system(),
+                new SplittableRandom(1))) {
             addVersion(filer, 1, "first");
-            Await.until("the object is uploaded, " + writing, Await.MAX_TIMEOUT, () -> storage.has("doc", bytes("first")));
+            Await.until(
+                    "the object is uploaded, " + writing, Await.MAX_TIMEOUT, () -> storage.has("doc", bytes("first")));
             addVersion(filer, 2, "second");
             Await.until("the object is replaced", Await.MAX_TIMEOUT, () -> storage.has("doc", bytes("second")));
             // Permanently delete a version. Regression: the remote kept it and rejected all later versions.
-            filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/buckets/kept/doc.versions").setName("v_2").build());
+            filer.delete(DeleteEntryRequest.newBuilder()
+                    .setDirectory("/buckets/kept/doc.versions")
+                    .setName("v_2")
+                    .build());
             setLatestVersion(filer, 1);
-            Await.until("the previous version is restored", Await.MAX_TIMEOUT, () -> storage.has("doc", bytes("first")));
+            Await.until(
+                    "the previous version is restored", Await.MAX_TIMEOUT, () -> storage.has("doc", bytes("first")));
             addVersion(filer, 3, "");
-            Await.until("the object is deleted", Await.MAX_TIMEOUT, () -> !storage.keys().contains("doc"));
+            Await.until(
+                    "the object is deleted",
+                    Await.MAX_TIMEOUT,
+                    () -> !storage.keys().contains("doc"));
             assertThat(storage.keys()).noneMatch(key -> key.contains(".versions"));
         }
     }
@@ -159,27 +200,41 @@ class MountedBucketIT {
      * @param content empty for a delete marker
      */
     private static void addVersion(FilerClient filer, int number, String content) throws IOException {
-        filer.data().store("/buckets/kept/doc.versions/v_" + number, new ByteArrayInputStream(bytes(content)), Entry.newBuilder()
-                .putExtended("Seaweed-X-Amz-Delete-Marker", ByteString.copyFromUtf8("" + content.isEmpty())).build());
+        filer.data()
+                .store(
+                        "/buckets/kept/doc.versions/v_" + number,
+                        new ByteArrayInputStream(bytes(content)),
+                        Entry.newBuilder()
+                                .putExtended(
+                                        "Seaweed-X-Amz-Delete-Marker", ByteString.copyFromUtf8("" + content.isEmpty()))
+                                .build());
         setLatestVersion(filer, number);
     }
 
     private static void setLatestVersion(FilerClient filer, int number) throws IOException {
-        filer.create(CreateEntryRequest.newBuilder().setDirectory("/buckets/kept").setEntry(Entry.newBuilder()
-                .setName("doc.versions").setIsDirectory(true)
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0770))
-                .putExtended("Seaweed-X-Amz-Latest-Version-File-Name", ByteString.copyFromUtf8("v_" + number))).build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/buckets/kept")
+                .setEntry(Entry.newBuilder()
+                        .setName("doc.versions")
+                        .setIsDirectory(true)
+                        .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0770))
+                        .putExtended("Seaweed-X-Amz-Latest-Version-File-Name", ByteString.copyFromUtf8("v_" + number)))
+                .build());
     }
 
     private static void assertMountsAllBuckets(InProcessCluster cluster, FilerClient filer) throws Exception {
         runOk(cluster, "remote.mount.buckets -remote=c");
         assertThat(filer.find("/buckets/b")).as("dry run only").isEmpty();
-        runOk(cluster, "remote.mount.buckets -remote=c -apply; remote.cache -dir=/buckets/b -cacheContent=false -concurrent=4");
+        runOk(
+                cluster,
+                "remote.mount.buckets -remote=c -apply; remote.cache -dir=/buckets/b -cacheContent=false -concurrent=4");
         assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount()).isZero();
         runOk(cluster, "remote.cache -dir=/buckets/b -include=ours");
         assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount()).isPositive();
         runOk(cluster, "remote.uncache -minAge=0; fs.ls -la /buckets/b");
-        assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount()).as("uncached in all mounts").isZero();
+        assertThat(filer.find("/buckets/b/ours").orElseThrow().getChunksCount())
+                .as("uncached in all mounts")
+                .isZero();
         runOk(cluster, "fs.mkdir /some/thing; fs.rm -rf /some");
         assertThat(filer.find("/some")).isEmpty();
     }
@@ -187,15 +242,26 @@ class MountedBucketIT {
     /** Creates a hard link the way a mount does: both entries share the same state. */
     private static void link(FilerClient filer, String name, String to) throws IOException {
         Entry file = filer.find("/near/" + name).orElseThrow().toBuilder()
-                .setHardLinkId(ByteString.copyFromUtf8("link of " + name)).setHardLinkCounter(2).build();
-        filer.update(UpdateEntryRequest.newBuilder().setDirectory("/near").setEntry(file).build());
+                .setHardLinkId(ByteString.copyFromUtf8("link of " + name))
+                .setHardLinkCounter(2)
+                .build();
+        filer.update(UpdateEntryRequest.newBuilder()
+                .setDirectory("/near")
+                .setEntry(file)
+                .build());
         int slash = to.lastIndexOf('/');
-        filer.create(CreateEntryRequest.newBuilder().setDirectory(to.substring(0, slash))
-                .setEntry(file.toBuilder().setName(to.substring(slash + 1))).build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(to.substring(0, slash))
+                .setEntry(file.toBuilder().setName(to.substring(slash + 1)))
+                .build());
     }
 
     private static void delete(FilerClient filer, String name) throws IOException {
-        filer.delete(DeleteEntryRequest.newBuilder().setDirectory("/near").setName(name).setIsDeleteData(true).build());
+        filer.delete(DeleteEntryRequest.newBuilder()
+                .setDirectory("/near")
+                .setName(name)
+                .setIsDeleteData(true)
+                .build());
     }
 
     private static void store(FilerClient filer, String path, String content) throws IOException {

@@ -37,6 +37,7 @@ final class StoredFiles {
     private final HttpClient http = HttpClient.newHttpClient();
     /** Content of the live files, by file id. Deleted files move to {@code deleted}. */
     private final Map<String, byte[]> live = new TreeMap<>();
+
     private final Map<String, byte[]> deleted = new TreeMap<>();
 
     private StoredFiles(InProcessCluster cluster, String collection) {
@@ -49,12 +50,17 @@ final class StoredFiles {
      *
      * @param replication three-digit replication setting
      */
-    static StoredFiles store(InProcessCluster cluster, int count, String replication, String collection) throws Exception {
+    static StoredFiles store(InProcessCluster cluster, int count, String replication, String collection)
+            throws Exception {
         StoredFiles files = new StoredFiles(cluster, collection);
-        String assignUrl = cluster.master() + "/dir/assign?writableVolumeCount=1&count=" + count + "&replication=" + replication
-                + "&collection=" + collection;
-        Matcher assignment = Await.value("a volume", Await.MAX_TIMEOUT, () -> Optional.of(ASSIGNED.matcher(
-                new String(files.send("GET", assignUrl, new byte[0]).body(), StandardCharsets.UTF_8))).filter(Matcher::find));
+        String assignUrl = cluster.master() + "/dir/assign?writableVolumeCount=1&count=" + count + "&replication="
+                + replication + "&collection=" + collection;
+        Matcher assignment = Await.value(
+                "a volume",
+                Await.MAX_TIMEOUT,
+                () -> Optional.of(ASSIGNED.matcher(new String(
+                                files.send("GET", assignUrl, new byte[0]).body(), StandardCharsets.UTF_8)))
+                        .filter(Matcher::find));
         Seed seed = new Seed(8);
         for (int i = 0; i < count; i++) {
             String id = assignment.group(1) + (i == 0 ? "" : "_" + i);
@@ -70,7 +76,9 @@ final class StoredFiles {
      */
     void post(String server, String idAndQuery, byte[] content) throws Exception {
         HttpResponse<byte[]> reply = send("POST", server + "/" + idAndQuery, content);
-        assertThat(reply.statusCode()).as(idAndQuery + ": " + new String(reply.body(), StandardCharsets.UTF_8)).isEqualTo(201);
+        assertThat(reply.statusCode())
+                .as(idAndQuery + ": " + new String(reply.body(), StandardCharsets.UTF_8))
+                .isEqualTo(201);
         live.put(idAndQuery.replaceFirst("\\?.*", ""), content);
     }
 
@@ -102,13 +110,19 @@ final class StoredFiles {
     }
 
     void delete(String server, String id) throws Exception {
-        assertThat(send("DELETE", server + "/" + id, new byte[0]).statusCode()).as("deletion of " + id).isEqualTo(202);
+        assertThat(send("DELETE", server + "/" + id, new byte[0]).statusCode())
+                .as("deletion of " + id)
+                .isEqualTo(202);
         deleted.put(id, live.remove(id));
     }
 
     HttpResponse<byte[]> send(String method, String url, byte[] body) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(URI.create("http://" + url)).header("Content-Type", "application/octet-stream")
-                .method(method, BodyPublishers.ofByteArray(body)).build(), BodyHandlers.ofByteArray());
+        return http.send(
+                HttpRequest.newBuilder(URI.create("http://" + url))
+                        .header("Content-Type", "application/octet-stream")
+                        .method(method, BodyPublishers.ofByteArray(body))
+                        .build(),
+                BodyHandlers.ofByteArray());
     }
 
     /** Asserts that every server returns every live file and no deleted file. */
@@ -117,12 +131,16 @@ final class StoredFiles {
             for (Map.Entry<String, byte[]> file : live.entrySet()) {
                 String url = server.address() + "/" + file.getKey();
                 HttpResponse<byte[]> reply = send("GET", url, new byte[0]);
-                assertThat(reply.statusCode()).as(() -> url + " " + when + ": " + new String(reply.body(), UTF_8)).isEqualTo(200);
+                assertThat(reply.statusCode())
+                        .as(() -> url + " " + when + ": " + new String(reply.body(), UTF_8))
+                        .isEqualTo(200);
                 assertThat(reply.body()).as(url + " " + when).isEqualTo(file.getValue());
             }
             for (String id : deleted.keySet()) {
                 String url = server.address() + "/" + id;
-                assertThat(send("GET", url, new byte[0]).statusCode()).as(url + " " + when).isEqualTo(404);
+                assertThat(send("GET", url, new byte[0]).statusCode())
+                        .as(url + " " + when)
+                        .isEqualTo(404);
             }
         }
     }
@@ -157,9 +175,14 @@ final class StoredFiles {
     }
 
     static void vacuum(InProcessCluster cluster, InProcessCluster.Node server, int volume) {
-        VolumeServerGrpc.VolumeServerBlockingStub stub = VolumeServerGrpc.newBlockingStub(cluster.channels().to(server.grpc()));
-        stub.vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder().setVolumeId(volume).build()).forEachRemaining(_ -> { });
-        stub.vacuumVolumeCommit(VacuumVolumeCommitRequest.newBuilder().setVolumeId(volume).build());
+        VolumeServerGrpc.VolumeServerBlockingStub stub =
+                VolumeServerGrpc.newBlockingStub(cluster.channels().to(server.grpc()));
+        stub.vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder()
+                        .setVolumeId(volume)
+                        .build())
+                .forEachRemaining(_ -> {});
+        stub.vacuumVolumeCommit(
+                VacuumVolumeCommitRequest.newBuilder().setVolumeId(volume).build());
     }
 
     /** Returns the volume's files whose suffix matches the pattern, across all servers. */
@@ -172,7 +195,8 @@ final class StoredFiles {
     List<Path> onDisk(InProcessCluster.Node server, String suffix) throws IOException {
         String pattern = Pattern.quote(prefix + volume()) + suffix;
         try (Stream<Path> files = Files.list(server.data())) {
-            return files.filter(file -> file.getFileName().toString().matches(pattern)).toList();
+            return files.filter(file -> file.getFileName().toString().matches(pattern))
+                    .toList();
         }
     }
 }

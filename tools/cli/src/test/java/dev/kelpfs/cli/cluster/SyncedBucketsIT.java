@@ -17,8 +17,8 @@ import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.sync.cluster.ClusterSync;
 import dev.kelpfs.sync.cluster.ClusterSync.Limits;
 import dev.kelpfs.sync.cluster.ClusterSync.Side;
-import dev.kelpfs.sync.follow.ReportFiles;
 import dev.kelpfs.sync.follow.DesiredState;
+import dev.kelpfs.sync.follow.ReportFiles;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
@@ -51,7 +51,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class SyncedBucketsIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final String VERSIONING = "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>";
+    private static final String VERSIONING =
+            "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>";
 
     /** A cluster with its S3 gateway. */
     private record Site(InProcessCluster cluster, FilerClient filer, S3Server gateway) implements AutoCloseable {
@@ -64,16 +65,23 @@ class SyncedBucketsIT {
             InProcessCluster cluster = new InProcessCluster(directory);
             cluster.startServer("data", "r1");
             FilerClient filer = BackupDirectory.connect(cluster);
-            filer.create(CreateEntryRequest.newBuilder().setDirectory("/etc/iam/identities").setEntry(Entry.newBuilder()
-                    .setName("anonymous.json").setContent(ByteString.copyFromUtf8("{\"name\": \"anonymous\", \"actions\": [\"Admin\"]}"))
-                    .setAttributes(FuseAttributes.newBuilder().setMtime(1).setFileMode(0600))).build());
-            S3Config config = new S3Config(new ServerSettings("127.0.0.1", Listeners.anywhere("127.0.0.1")), Identities.NONE)
+            filer.create(CreateEntryRequest.newBuilder()
+                    .setDirectory("/etc/iam/identities")
+                    .setEntry(Entry.newBuilder()
+                            .setName("anonymous.json")
+                            .setContent(ByteString.copyFromUtf8("{\"name\": \"anonymous\", \"actions\": [\"Admin\"]}"))
+                            .setAttributes(
+                                    FuseAttributes.newBuilder().setMtime(1).setFileMode(0600)))
+                    .build());
+            S3Config config = new S3Config(
+                            new ServerSettings("127.0.0.1", Listeners.anywhere("127.0.0.1")), Identities.NONE)
                     .withEncryption(S3Keys.encryption(Configuration.of(keys), file -> Optional.empty()));
             return new Site(cluster, filer, S3Server.start(config, List.of(cluster.filer()), cluster.environment()));
         }
 
         HttpResponse<String> send(String method, String path, String body, String... headers) throws Exception {
-            URI uri = URI.create("http://127.0.0.1:" + gateway.server().address().httpPort() + path);
+            URI uri =
+                    URI.create("http://127.0.0.1:" + gateway.server().address().httpPort() + path);
             HttpRequest.Builder request = HttpRequest.newBuilder(uri).method(method, BodyPublishers.ofString(body));
             if (headers.length > 0) request.headers(headers);
             return HTTP.send(request.build(), BodyHandlers.ofString());
@@ -115,8 +123,14 @@ class SyncedBucketsIT {
     }
 
     private static ClusterSync follow(String directory, boolean isBidirectional) throws Exception {
-        return ClusterSync.start(a.side("a", directory), b.side("b", directory), isBidirectional, new Limits(8, 8, 0), InstantSource.system(),
-                Ticker.system(), new SplittableRandom(1));
+        return ClusterSync.start(
+                a.side("a", directory),
+                b.side("b", directory),
+                isBidirectional,
+                new Limits(8, 8, 0),
+                InstantSource.system(),
+                Ticker.system(),
+                new SplittableRandom(1));
     }
 
     /** Only the bucket's contents are synced; on the other cluster, the bucket is either missing or unversioned. */
@@ -133,12 +147,18 @@ class SyncedBucketsIT {
         b.sendOk("PUT", "/plain", "");
         for (String bucket : List.of("/missing", "/plain")) {
             try (ClusterSync sync = follow("/buckets" + bucket, false)) {
-                Await.until("the latest version is synced, " + sync.status(), Await.MAX_TIMEOUT,
+                Await.until(
+                        "the latest version is synced, " + sync.status(),
+                        Await.MAX_TIMEOUT,
                         () -> b.send("GET", bucket + "/dir/kept", "").body().equals("new"));
                 a.sendOk("PUT", bucket + "/dir/kept", "newest");
-                Await.until("the next version is synced, " + sync.status(), Await.MAX_TIMEOUT,
+                Await.until(
+                        "the next version is synced, " + sync.status(),
+                        Await.MAX_TIMEOUT,
                         () -> b.send("GET", bucket + "/dir/kept", "").body().equals("newest"));
-                assertThat(b.send("GET", bucket + "?list-type=2", "").body()).contains("dir/kept").doesNotContain("gone", ".versions");
+                assertThat(b.send("GET", bucket + "?list-type=2", "").body())
+                        .contains("dir/kept")
+                        .doesNotContain("gone", ".versions");
                 assertThat(b.send("GET", bucket + "/gone", "").statusCode()).isEqualTo(404);
             }
         }
@@ -152,10 +172,16 @@ class SyncedBucketsIT {
         assertThat(b.send("GET", "/readyz", "").statusCode()).isEqualTo(200);
         b.cluster.servers().getFirst().stop();
         assertThat(b.send("GET", "/served/x", "").statusCode()).isEqualTo(503);
-        Await.until("the gateway reports not ready", Await.MAX_TIMEOUT, () -> b.send("GET", "/readyz", "").statusCode() == 503);
+        Await.until(
+                "the gateway reports not ready",
+                Await.MAX_TIMEOUT,
+                () -> b.send("GET", "/readyz", "").statusCode() == 503);
         b.cluster.startStopped();
-        Await.until("the gateway is serving again", Await.MAX_TIMEOUT, () -> b.send("GET", "/readyz", "").statusCode() == 200
-                && b.send("GET", "/served/x", "").body().equals("there"));
+        Await.until(
+                "the gateway is serving again",
+                Await.MAX_TIMEOUT,
+                () -> b.send("GET", "/readyz", "").statusCode() == 200
+                        && b.send("GET", "/served/x", "").body().equals("there"));
     }
 
     /** This also covers restarts: the process must not copy anything until it has checked whether it is paused. */
@@ -164,15 +190,29 @@ class SyncedBucketsIT {
         a.sendOk("PUT", "/held", "");
         a.sendOk("PUT", "/held/x", "kept");
         ByteString paused = new DesiredState(true, Instant.EPOCH).content();
-        a.filer.create(CreateEntryRequest.newBuilder().setDirectory(ReportFiles.DIRECTORY.toString()).setEntry(Entry.newBuilder()
-                .setName(DesiredState.path(ReportFiles.name("b", "/buckets/held")).name()).setContent(paused)
-                .setAttributes(FuseAttributes.newBuilder().setMtime(1).setFileMode(0600).setFileSize(paused.size()))).build());
+        a.filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(ReportFiles.DIRECTORY.toString())
+                .setEntry(Entry.newBuilder()
+                        .setName(DesiredState.path(ReportFiles.name("b", "/buckets/held"))
+                                .name())
+                        .setContent(paused)
+                        .setAttributes(FuseAttributes.newBuilder()
+                                .setMtime(1)
+                                .setFileMode(0600)
+                                .setFileSize(paused.size())))
+                .build());
         try (ClusterSync sync = follow("/buckets/held", false)) {
-            Await.until("the sync is paused with pending changes", Await.MAX_TIMEOUT,
-                    () -> sync.status().getFirst().isPaused() && sync.status().getFirst().pending() > 0);
+            Await.until(
+                    "the sync is paused with pending changes",
+                    Await.MAX_TIMEOUT,
+                    () -> sync.status().getFirst().isPaused()
+                            && sync.status().getFirst().pending() > 0);
             assertThat(b.filer.find("/buckets/held/x")).isEmpty();
             sync.followers().getFirst().setPaused(false);
-            Await.until("it is copied, " + sync.status(), Await.MAX_TIMEOUT, () -> b.filer.find("/buckets/held/x").isPresent());
+            Await.until(
+                    "it is copied, " + sync.status(),
+                    Await.MAX_TIMEOUT,
+                    () -> b.filer.find("/buckets/held/x").isPresent());
         }
     }
 
@@ -187,22 +227,38 @@ class SyncedBucketsIT {
         }
         ByteString keyOfB = b.filer.find("/etc/s3/sse_kek").orElseThrow().getContent();
         assertThat(a.filer.find("/etc/s3/sse_kek").orElseThrow().getContent()).isNotEqualTo(keyOfB);
-        a.sendOk("PUT", "/of-a/bill", "to pay", "x-amz-server-side-encryption", "aws:kms",
-                "x-amz-server-side-encryption-aws-kms-key-id", "bills");
+        a.sendOk(
+                "PUT",
+                "/of-a/bill",
+                "to pay",
+                "x-amz-server-side-encryption",
+                "aws:kms",
+                "x-amz-server-side-encryption-aws-kms-key-id",
+                "bills");
         try (ClusterSync sync = follow("/buckets/of-a", false)) {
-            Await.until("the object is reported as failed", Await.MAX_TIMEOUT, () -> sync.status().getFirst().failed() == 1);
-            Await.until("both gateways can get the object's key from the KMS", Await.MAX_TIMEOUT,
+            Await.until(
+                    "the object is reported as failed",
+                    Await.MAX_TIMEOUT,
+                    () -> sync.status().getFirst().failed() == 1);
+            Await.until(
+                    "both gateways can get the object's key from the KMS",
+                    Await.MAX_TIMEOUT,
                     () -> b.send("GET", "/of-a/bill", "").body().equals("to pay"));
             assertThat(sync.status().getFirst().examples().getFirst().reason()).contains("-a.path=/etc/s3");
         }
-        try (ClusterSync key = follow("/etc/s3", false); ClusterSync sync = follow("/buckets/of-a", false)) {
-            Await.until("it can be read, " + key.status() + sync.status(), Await.MAX_TIMEOUT,
+        try (ClusterSync key = follow("/etc/s3", false);
+                ClusterSync sync = follow("/buckets/of-a", false)) {
+            Await.until(
+                    "it can be read, " + key.status() + sync.status(),
+                    Await.MAX_TIMEOUT,
                     () -> b.send("GET", "/of-a/x", "").body().equals("secret"));
         }
         try (ClusterSync sync = follow("/", true)) {
             for (String object : List.of("/of-a/x", "/of-b/x")) {
                 for (Site site : List.of(a, b)) {
-                    Await.until(object + " can be read, " + sync.status(), Await.MAX_TIMEOUT,
+                    Await.until(
+                            object + " can be read, " + sync.status(),
+                            Await.MAX_TIMEOUT,
                             () -> site.send("GET", object, "").body().equals("secret"));
                 }
             }
@@ -214,10 +270,19 @@ class SyncedBucketsIT {
     void syncsRewrappedKey() throws Exception {
         service.rotate("aging");
         a.sendOk("PUT", "/aging", "");
-        a.sendOk("PUT", "/aging/x", "kept", "x-amz-server-side-encryption", "aws:kms",
-                "x-amz-server-side-encryption-aws-kms-key-id", "aging");
+        a.sendOk(
+                "PUT",
+                "/aging/x",
+                "kept",
+                "x-amz-server-side-encryption",
+                "aws:kms",
+                "x-amz-server-side-encryption-aws-kms-key-id",
+                "aging");
         try (ClusterSync sync = follow("/buckets/aging", false)) {
-            Await.until("the object is synced, " + sync.status(), Await.MAX_TIMEOUT, () -> b.filer.find("/buckets/aging/x").isPresent());
+            Await.until(
+                    "the object is synced, " + sync.status(),
+                    Await.MAX_TIMEOUT,
+                    () -> b.filer.find("/buckets/aging/x").isPresent());
             service.rotate("aging");
             service.seal(Integer.MAX_VALUE);
             assertThat(rewrap(ExitCode.FAILED).err()).contains("Vault is sealed", "run the command again");
@@ -225,7 +290,9 @@ class SyncedBucketsIT {
             assertThat(rewrap(ExitCode.OK).out()).startsWith("1 of 1 objects");
             assertThat(rewrap(ExitCode.OK).out()).startsWith("0 of 1 objects");
             service.rejectVersionsBelow("aging", 2);
-            Await.until("the other cluster no longer needs the old key version, " + sync.status(), Await.MAX_TIMEOUT,
+            Await.until(
+                    "the other cluster no longer needs the old key version, " + sync.status(),
+                    Await.MAX_TIMEOUT,
                     () -> b.send("GET", "/aging/x", "").body().equals("kept"));
         }
     }

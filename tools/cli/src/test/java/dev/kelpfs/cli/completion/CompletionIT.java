@@ -40,7 +40,9 @@ class CompletionIT {
     /** Returns the completions that a real bash offers for the last word of a line. */
     private static List<String> completions(Path script, String... words) throws Exception {
         String line = "COMP_WORDS=('" + String.join("' '", words) + "'); COMP_CWORD=" + (words.length - 1);
-        return shell("bash", "-c", "source " + script + "; " + line + "; _weed; printf '%s\\n' \"${COMPREPLY[@]}\"").lines().toList();
+        return shell("bash", "-c", "source " + script + "; " + line + "; _weed; printf '%s\\n' \"${COMPREPLY[@]}\"")
+                .lines()
+                .toList();
     }
 
     @Test
@@ -49,10 +51,13 @@ class CompletionIT {
         Path script = Files.writeString(directory.resolve("weed"), script("bash"));
 
         assertThat(completions(script, "weed", "ser")).containsExactly("server");
-        assertThat(completions(script, "weed", "")).contains("upload", "download", "benchmark", "help", "filer").doesNotContain("mq.broker");
+        assertThat(completions(script, "weed", ""))
+                .contains("upload", "download", "benchmark", "help", "filer")
+                .doesNotContain("mq.broker");
         assertThat(completions(script, "weed", "upload", "-max")).containsExactly("-maxMB=");
         assertThat(completions(script, "weed", "-logto")).containsExactly("-logtostderr");
-        assertThat(completions(script, "weed", "-v", "=", "1", "upload", "-deb")).containsExactly("-debug");
+        assertThat(completions(script, "weed", "-v", "=", "1", "upload", "-deb"))
+                .containsExactly("-debug");
         assertThat(completions(script, "weed", "help", "ver")).containsExactly("version");
     }
 
@@ -61,7 +66,9 @@ class CompletionIT {
     void scriptPassesShellSyntaxCheck(String shell, @TempDir Path directory) throws Exception {
         String text = script(shell);
         assertThat(text).contains(CompletionShell.MARK, "upload", "maxMB");
-        assertThat(text.lines().filter(line -> line.chars().filter(c -> c == '\'').count() % 2 != 0)).isEmpty();
+        assertThat(text.lines()
+                        .filter(line -> line.chars().filter(c -> c == '\'').count() % 2 != 0))
+                .isEmpty();
         assumeThat(installed(shell)).as(shell + " is not installed").isTrue();
         shell(shell, "-n", Files.writeString(directory.resolve("script"), text).toString());
     }

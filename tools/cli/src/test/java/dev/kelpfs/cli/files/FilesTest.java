@@ -27,13 +27,16 @@ class FilesTest {
     @Test
     void selectsRegularFilesByNamePattern(@TempDir Path directory) throws Exception {
         Files.createDirectories(directory.resolve("b/c"));
-        for (String name : List.of("z.jpg", "a.txt", "b/y.jpg", "b/c/x.JPG")) Files.writeString(directory.resolve(name), name);
+        for (String name : List.of("z.jpg", "a.txt", "b/y.jpg", "b/c/x.JPG"))
+            Files.writeString(directory.resolve(name), name);
 
-        assertThat(FileSelection.below(directory, "*.{jpg,JPG}")).containsExactly(
-                directory.resolve("b/c/x.JPG"), directory.resolve("b/y.jpg"), directory.resolve("z.jpg"));
+        assertThat(FileSelection.below(directory, "*.{jpg,JPG}"))
+                .containsExactly(
+                        directory.resolve("b/c/x.JPG"), directory.resolve("b/y.jpg"), directory.resolve("z.jpg"));
         assertThat(FileSelection.below(directory, "")).hasSize(4);
         assertThatThrownBy(() -> FileSelection.below(directory, "[")).isInstanceOf(InvalidArgumentsException.class);
-        assertThatThrownBy(() -> FileSelection.below(directory.resolve("none"), "")).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> FileSelection.below(directory.resolve("none"), ""))
+                .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not a directory");
     }
 
@@ -48,9 +51,15 @@ class FilesTest {
     @Test
     void rejectsInvalidArgumentsBeforeContactingServers() {
         for (String[] line : new String[][] {
-            {"upload"}, {"upload", "-dir=/tmp", "a.txt"}, {"upload", "-ttl=7q", "a"}, {"upload", "-replication=abc", "a"},
-            {"upload", "-collection=a/b", "a"}, {"upload", "-master=nohost", "a"}, {"upload", "-maxMB=4096", "a"},
-            {"download", "-master=nohost", "3,01637037d6"}}) {
+            {"upload"},
+            {"upload", "-dir=/tmp", "a.txt"},
+            {"upload", "-ttl=7q", "a"},
+            {"upload", "-replication=abc", "a"},
+            {"upload", "-collection=a/b", "a"},
+            {"upload", "-master=nohost", "a"},
+            {"upload", "-maxMB=4096", "a"},
+            {"download", "-master=nohost", "3,01637037d6"}
+        }) {
             FakeWorld world = new FakeWorld();
             assertThat(world.run(line)).as(String.join(" ", line)).isEqualTo(ExitCode.USAGE);
             assertThat(world.err()).startsWith("weed " + line[0] + ": ");

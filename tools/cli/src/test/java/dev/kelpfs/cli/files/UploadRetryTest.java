@@ -68,8 +68,11 @@ class UploadRetryTest {
         ExitCode exitCode = upload(world, "one.txt", "two.txt");
 
         assertThat(exitCode).as(world.err()).isEqualTo(ExitCode.OK);
-        assertThat(world.out()).contains("\"fileName\":\"one.txt\",\"url\":\"" + url() + "/4,0100000001\",\"fid\":\"4,0100000001\"")
-                .contains("\"fileName\":\"two.txt\"").doesNotContain("3,01").doesNotContain("error");
+        assertThat(world.out())
+                .contains("\"fileName\":\"one.txt\",\"url\":\"" + url() + "/4,0100000001\",\"fid\":\"4,0100000001\"")
+                .contains("\"fileName\":\"two.txt\"")
+                .doesNotContain("3,01")
+                .doesNotContain("error");
     }
 
     @Test
@@ -85,7 +88,8 @@ class UploadRetryTest {
 
     private ExitCode upload(FakeWorld world, String... names) throws IOException {
         List<String> line = new CopyOnWriteArrayList<>(List.of("upload", "-master=127.0.0.1:1." + master.port()));
-        for (String name : names) line.add(Files.writeString(directory.resolve(name), name).toString());
+        for (String name : names)
+            line.add(Files.writeString(directory.resolve(name), name).toString());
         return world.run(line.toArray(String[]::new));
     }
 
@@ -94,7 +98,8 @@ class UploadRetryTest {
     }
 
     private void serve(HttpExchange exchange) throws IOException {
-        requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath());
+        requests.add(
+                exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath());
         exchange.getRequestBody().readAllBytes();
         exchange.sendResponseHeaders(exchange.getRequestURI().getPath().startsWith("/3,") ? failureStatus : 201, -1);
         exchange.close();
@@ -111,9 +116,13 @@ class UploadRetryTest {
 
         @Override
         public void assign(AssignRequest request, StreamObserver<AssignResponse> out) {
-            Location here = Location.newBuilder().setUrl(url()).setPublicUrl(url()).build();
-            out.onNext(AssignResponse.newBuilder().setFid(volume.getAndSet(4) + ",0100000001")
-                    .setCount(request.getCount()).setLocation(here).build());
+            Location here =
+                    Location.newBuilder().setUrl(url()).setPublicUrl(url()).build();
+            out.onNext(AssignResponse.newBuilder()
+                    .setFid(volume.getAndSet(4) + ",0100000001")
+                    .setCount(request.getCount())
+                    .setLocation(here)
+                    .build());
             out.onCompleted();
         }
     }

@@ -28,13 +28,27 @@ class LoggingTest {
 
     private static LogSettings settings(int verbosity, String modules, boolean json) {
         return new LogSettings(
-                verbosity, ModuleVerbosity.parse(modules), json, Optional.empty(), true, Severity.ERROR, 1 << 20, 5,
+                verbosity,
+                ModuleVerbosity.parse(modules),
+                json,
+                Optional.empty(),
+                true,
+                Severity.ERROR,
+                1 << 20,
+                5,
                 Duration.ofHours(1));
     }
 
     private static LogSettings files(Path directory, boolean alsoToStderr, long maxBytes) {
         return new LogSettings(
-                0, ModuleVerbosity.parse(""), false, Optional.of(directory), alsoToStderr, Severity.ERROR, maxBytes, 2,
+                0,
+                ModuleVerbosity.parse(""),
+                false,
+                Optional.of(directory),
+                alsoToStderr,
+                Severity.ERROR,
+                maxBytes,
+                2,
                 Duration.ofHours(1));
     }
 
@@ -48,9 +62,11 @@ class LoggingTest {
         java.util.logging.Logger inGrpc =
                 java.util.logging.Logger.getLogger("io.grpc.netty.shaded.io.netty.util.internal.MacAddressUtil");
         inGrpc.warning("Failed to find a usable hardware address");
-        LoggerFactory.getLogger("io.netty.util.internal.MacAddressUtil").warn("Failed to find a usable hardware address");
+        LoggerFactory.getLogger("io.netty.util.internal.MacAddressUtil")
+                .warn("Failed to find a usable hardware address");
         assertThat(printed()).isEmpty();
-        java.util.logging.Logger.getLogger("io.grpc.netty.shaded.io.netty.other").warning("other");
+        java.util.logging.Logger.getLogger("io.grpc.netty.shaded.io.netty.other")
+                .warning("other");
         assertThat(printed()).contains("other");
     }
 
@@ -63,16 +79,18 @@ class LoggingTest {
         LOG.error(Severity.FATAL_MARKER, "over");
         LOG.debug("not shown");
         String head = "\\d{4} \\d\\d:\\d\\d:\\d\\d\\.\\d{6} LoggingTest\\.java:\\d+ ";
-        assertThat(printed()).matches("I" + head + "state A -> B\nW" + head + "odd\nE" + head + "bad\nF" + head + "over\n");
+        assertThat(printed())
+                .matches("I" + head + "state A -> B\nW" + head + "odd\nE" + head + "bad\nF" + head + "over\n");
     }
 
     @Test
     void escapesJsonLines() {
         start(settings(0, "", true));
         LOG.info("a \"quoted\" \\ line\nand \u0001 more");
-        assertThat(printed()).matches("\\{\"ts\":\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{9}Z\",\"level\":\"INFO\","
-                + "\"file\":\"LoggingTest\\.java\",\"line\":\\d+,\"msg\":\"a \\\\\"quoted\\\\\" \\\\\\\\ line\\\\nand "
-                + "\\\\u0001 more\"}\n");
+        assertThat(printed())
+                .matches("\\{\"ts\":\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{9}Z\",\"level\":\"INFO\","
+                        + "\"file\":\"LoggingTest\\.java\",\"line\":\\d+,\"msg\":\"a \\\\\"quoted\\\\\" \\\\\\\\ line\\\\nand "
+                        + "\\\\u0001 more\"}\n");
     }
 
     @Test
@@ -110,8 +128,14 @@ class LoggingTest {
         start(files(directory, false, 1 << 20));
         LOG.info("calm");
         LOG.warn("odd");
-        assertThat(Files.readString(directory.resolve("weed.INFO"))).contains("calm", "odd").startsWith("Log file created at");
-        assertThat(Files.readAllLines(directory.resolve("weed.WARNING"))).hasSize(5).last().asString().endsWith("odd");
+        assertThat(Files.readString(directory.resolve("weed.INFO")))
+                .contains("calm", "odd")
+                .startsWith("Log file created at");
+        assertThat(Files.readAllLines(directory.resolve("weed.WARNING")))
+                .hasSize(5)
+                .last()
+                .asString()
+                .endsWith("odd");
         assertThat(directory.resolve("weed.ERROR")).doesNotExist();
         assertThat(printed()).isEmpty();
         LOG.error("bad");
@@ -125,7 +149,8 @@ class LoggingTest {
         for (int i = 0; i < 20; i++) LOG.info("line {} {}", i, "x".repeat(100));
         List<Path> left;
         try (Stream<Path> all = Files.list(directory)) {
-            left = all.filter(file -> file.getFileName().toString().contains(".log.INFO.")).toList();
+            left = all.filter(file -> file.getFileName().toString().contains(".log.INFO."))
+                    .toList();
         }
         assertThat(left).hasSize(2);
         assertThat(Files.readString(directory.resolve("weed.INFO"))).contains("line 19");

@@ -28,7 +28,8 @@ class CompactTest {
 
     private ExitCode compact(String... more) {
         String[] arguments = new String[4 + more.length];
-        System.arraycopy(new String[] {"compact", "-dir=/data", "-collection=plain", "-volumeId=12"}, 0, arguments, 0, 4);
+        System.arraycopy(
+                new String[] {"compact", "-dir=/data", "-collection=plain", "-volumeId=12"}, 0, arguments, 0, 4);
         System.arraycopy(more, 0, arguments, 4, more.length);
         return world.run(arguments);
     }
@@ -59,7 +60,9 @@ class CompactTest {
         assertThat(report.get("datBytesAfter").asInt()).isEqualTo(after.length).isLessThan(dat.length);
         assertThat(VolumeFixtures.contents(world.disk, "plain_12", "plain")).isEqualTo(before);
         for (String left : new String[] {"plain_12.cpd", "plain_12.cpx", "plain_12.cpc"}) {
-            assertThat(world.disk.exists(VolumeFixtures.DATA.resolve(left))).as(left).isFalse();
+            assertThat(world.disk.exists(VolumeFixtures.DATA.resolve(left)))
+                    .as(left)
+                    .isFalse();
         }
     }
 
@@ -71,7 +74,8 @@ class CompactTest {
 
         assertThat(compact("-commit")).isEqualTo(ExitCode.FAILED);
         assertThat(VolumeFixtures.bytes(world.disk, "plain_12.dat")).isEqualTo(corrupted);
-        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("plain_12.cpd"))).isFalse();
+        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("plain_12.cpd")))
+                .isFalse();
         assertThat(world.err()).contains("unreadable live record", "at 143552", "-dropUnreadable");
         assertThat(world.out()).isEmpty();
 
@@ -100,10 +104,14 @@ class CompactTest {
         assertThat(compact("-commit")).isEqualTo(ExitCode.FAILED);
         assertThat(compact("-commit", "-dropUnreadable", "-o=json")).isEqualTo(ExitCode.OK);
         JsonNode dropped = new JsonMapper().readTree(world.out()).get("dropped");
-        assertThat(dropped).isNotEmpty().allSatisfy(record -> assertThat(record.asString()).contains("plain_12.dat at "));
+        assertThat(dropped)
+                .isNotEmpty()
+                .allSatisfy(record -> assertThat(record.asString()).contains("plain_12.dat at "));
         Map<String, ByteBuffer> after = VolumeFixtures.contents(world.disk, "plain_12", "plain");
         // A deletion with a missing tombstone is also reported; the key stays deleted, as recorded in the index.
-        long files = dropped.valueStream().filter(record -> !record.asString().contains("a deletion of key")).count();
+        long files = dropped.valueStream()
+                .filter(record -> !record.asString().contains("a deletion of key"))
+                .count();
         assertThat(after).hasSize(before.size() - (int) files);
         assertThat(before).containsAllEntriesOf(after);
     }
@@ -116,7 +124,8 @@ class CompactTest {
         assertThat(compact("more")).isEqualTo(ExitCode.USAGE);
         assertThat(world.run("compact", "-dir=/data")).isEqualTo(ExitCode.USAGE);
         assertThat(world.run("compact", "-dir=/data", "-volumeId=12")).isEqualTo(ExitCode.FAILED);
-        assertThat(world.err()).contains("/data/12.dat does not exist, but found plain_12.dat; specify its -collection");
+        assertThat(world.err())
+                .contains("/data/12.dat does not exist, but found plain_12.dat; specify its -collection");
         assertThat(world.run("compact", "-dir=/nowhere", "-volumeId=12")).isEqualTo(ExitCode.FAILED);
         assertThat(world.out()).isEmpty();
     }

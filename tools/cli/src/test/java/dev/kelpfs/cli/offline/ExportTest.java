@@ -57,7 +57,8 @@ class ExportTest {
         assertThat(lines).hasSize(1 + 46);
         assertThat(lines.get(0)).isEqualTo("key\tname\tsize\tgzip\tmime\tmodified\tttl\tdeleted\tstart\tstop");
         assertThat(lines.get(1)).isEqualTo("12,0610ff4f5a\t\t0\tfalse\t\t\t\tfalse\t8\t40");
-        assertThat(lines.get(2)).matches("12,076f5e8a85\t\t1\tfalse\t\t\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\t\tfalse\t40\t88");
+        assertThat(lines.get(2))
+                .matches("12,076f5e8a85\t\t1\tfalse\t\t\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\t\tfalse\t40\t88");
         assertThat(world.err()).isEmpty();
     }
 
@@ -66,27 +67,45 @@ class ExportTest {
         assertThat(export("-o=json", "-deleted")).isEqualTo(ExitCode.OK);
         List<JsonNode> files = world.out().lines().map(JSON::readTree).toList();
         assertThat(files).hasSize(49);
-        assertThat(files.stream().filter(file -> file.get("deleted").asBoolean()).map(file -> file.get("name").asString()))
+        assertThat(files.stream()
+                        .filter(file -> file.get("deleted").asBoolean())
+                        .map(file -> file.get("name").asString()))
                 .containsExactly("first.bin", "gone.bin", "back.bin");
-        JsonNode back = files.stream().filter(file -> file.get("name").asString().equals("back.bin")).toList().getLast();
+        JsonNode back = files.stream()
+                .filter(file -> file.get("name").asString().equals("back.bin"))
+                .toList()
+                .getLast();
         assertThat(back.get("stop").asLong()).isGreaterThan(back.get("start").asLong());
     }
 
     @ParameterizedTest
-    @CsvSource({"plain,plain_12,plain,12", "legacy,legacy_12,plain,12", "ttl,ttl_18,ttl,18", "vacuumed,vacuumed_23,vacuumed,23"})
+    @CsvSource({
+        "plain,plain_12,plain,12",
+        "legacy,legacy_12,plain,12",
+        "ttl,ttl_18,ttl,18",
+        "vacuumed,vacuumed_23,vacuumed,23"
+    })
     void archiveContainsEveryFile(String set, String base, String expectedSet, String id) throws IOException {
         VolumeFixtures.load(world, set, base);
         Map<String, ByteBuffer> expected = new TreeMap<>();
-        VolumeFixtures.contents(world.disk, base, expectedSet).forEach((fid, content) -> expected.put("x/" + fid, content));
+        VolumeFixtures.contents(world.disk, base, expectedSet)
+                .forEach((fid, content) -> expected.put("x/" + fid, content));
 
-        assertThat(world.run("export", "-dir=/data", "-collection=" + set, "-volumeId=" + id, "-o=/data/out.tar",
-                "-fileNameFormat=x/{{.Key}}")).isEqualTo(ExitCode.OK);
+        assertThat(world.run(
+                        "export",
+                        "-dir=/data",
+                        "-collection=" + set,
+                        "-volumeId=" + id,
+                        "-o=/data/out.tar",
+                        "-fileNameFormat=x/{{.Key}}"))
+                .isEqualTo(ExitCode.OK);
 
         Map<String, ByteBuffer> found = new TreeMap<>();
         entries(VolumeFixtures.bytes(world.disk, "out.tar"))
                 .forEach((name, content) -> found.put(name.replaceFirst("\\.gz$", ""), content));
         assertThat(found).containsAllEntriesOf(expected);
-        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("out.tar.part"))).isFalse();
+        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("out.tar.part")))
+                .isFalse();
         assertThat(world.out()).isEmpty();
         assertThat(VolumeFixtures.bytes(world.disk, "plain_12.dat")).isEqualTo(dat);
     }
@@ -125,7 +144,8 @@ class ExportTest {
         assertThat(export()).isEqualTo(ExitCode.FAILED);
         world.disk.delete(VolumeFixtures.DATA.resolve("plain_12.idx"));
         assertThat(export("-o=/data/out.tar")).isEqualTo(ExitCode.FAILED);
-        assertThat(world.err()).contains("plain_12.idx is corrupt; run weed fix", "plain_12.idx is missing; run weed fix");
+        assertThat(world.err())
+                .contains("plain_12.idx is corrupt; run weed fix", "plain_12.idx is missing; run weed fix");
         assertThat(world.out()).isEmpty();
         assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("out.tar"))).isFalse();
     }
@@ -137,6 +157,12 @@ class ExportTest {
         assertThat(export("-limit=-1")).isEqualTo(ExitCode.USAGE);
         assertThat(export("-fileNameFormat={{.Size}}")).isEqualTo(ExitCode.USAGE);
         assertThat(export("-fileNameFormat={{printf .Name}}")).isEqualTo(ExitCode.USAGE);
-        assertThat(world.err()).contains("must be a .tar file name", "2006-01-02T15:04:05", "must not be negative", "{{.Size}}", "{{printf .Name}}");
+        assertThat(world.err())
+                .contains(
+                        "must be a .tar file name",
+                        "2006-01-02T15:04:05",
+                        "must not be negative",
+                        "{{.Size}}",
+                        "{{printf .Name}}");
     }
 }

@@ -52,7 +52,8 @@ class FixTest {
         assertThat(report.get("rows").asInt()).isEqualTo(before.length / 16);
         assertThat(report.get("liveFiles").asInt()).isEqualTo(46);
         assertThat(report.get("guesses").asInt()).isZero();
-        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("plain_12.idx.tmp"))).isFalse();
+        assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("plain_12.idx.tmp")))
+                .isFalse();
         assertThat(world.err()).isEmpty();
     }
 
@@ -73,7 +74,8 @@ class FixTest {
 
         assertThat(world.run("fix", "/data")).isEqualTo(ExitCode.FAILED);
         assertThat(VolumeFixtures.bytes(world.disk, "plain_12.idx")).isEqualTo(before);
-        assertThat(world.err()).contains("plain_12 was not fixed", "-ignoreError", "corrupt: the record for key ", "at offset 143552");
+        assertThat(world.err())
+                .contains("plain_12 was not fixed", "-ignoreError", "corrupt: the record for key ", "at offset 143552");
 
         assertThat(world.run("fix", "-ignoreError", "-o=json", "/data")).isEqualTo(ExitCode.OK);
         JsonNode report = new JsonMapper().readTree(world.out());
@@ -98,8 +100,12 @@ class FixTest {
         VolumeFixtures.write(world.disk, "5.vif", "{\"files\":[{}]}".getBytes(StandardCharsets.US_ASCII));
         VolumeFixtures.write(world.disk, "5.dat", VolumeFixtures.bytes(world.disk, "plain_12.dat"));
         assertThat(world.run("fix", "/data")).isEqualTo(ExitCode.FAILED);
-        assertThat(world.out()).contains("plain_12: rebuilt index", "ttl_18: rebuilt index", "2 volumes fixed, 2 not fixed");
-        assertThat(world.err()).contains("3 was not fixed: /data/3.dat is too short for a superblock (4 bytes)", "5 was not fixed: /data/5.vif");
+        assertThat(world.out())
+                .contains("plain_12: rebuilt index", "ttl_18: rebuilt index", "2 volumes fixed, 2 not fixed");
+        assertThat(world.err())
+                .contains(
+                        "3 was not fixed: /data/3.dat is too short for a superblock (4 bytes)",
+                        "5 was not fixed: /data/5.vif");
         assertThat(world.disk.exists(VolumeFixtures.DATA.resolve("5.idx"))).isFalse();
     }
 
@@ -123,10 +129,14 @@ class FixTest {
         try (DiskLock server = world.disk.lock(VolumeFixtures.DATA.resolve(DirectoryLock.FILE_NAME), "process 4711")) {
             assertThat(server).isNotNull();
             assertThat(world.run("fix", "/data")).isEqualTo(ExitCode.FAILED);
-            assertThat(world.run("compact", "-dir=/data", "-collection=plain", "-volumeId=12")).isEqualTo(ExitCode.FAILED);
-            assertThat(world.run("export", "-dir=/data", "-collection=plain", "-volumeId=12")).isEqualTo(ExitCode.FAILED);
+            assertThat(world.run("compact", "-dir=/data", "-collection=plain", "-volumeId=12"))
+                    .isEqualTo(ExitCode.FAILED);
+            assertThat(world.run("export", "-dir=/data", "-collection=plain", "-volumeId=12"))
+                    .isEqualTo(ExitCode.FAILED);
         }
-        assertThat(world.err().lines()).hasSize(3).allMatch(line -> line.contains("process 4711; stop the volume server"));
+        assertThat(world.err().lines())
+                .hasSize(3)
+                .allMatch(line -> line.contains("process 4711; stop the volume server"));
         assertThat(world.out()).isEmpty();
         assertThat(VolumeFixtures.bytes(world.disk, "plain_12.dat")).isEqualTo(before);
     }
@@ -140,6 +150,10 @@ class FixTest {
         assertThat(world.run("fix", "-o=xml", "/data")).isEqualTo(ExitCode.USAGE);
         assertThat(world.run("fix", "/nowhere")).isEqualTo(ExitCode.FAILED);
         assertThat(world.run("fix", "-ecx", "/data")).isEqualTo(ExitCode.FATAL);
-        assertThat(world.err()).contains("/nowhere does not exist", "neither a directory nor a volume data file", "offline repair of erasure-coded volumes");
+        assertThat(world.err())
+                .contains(
+                        "/nowhere does not exist",
+                        "neither a directory nor a volume data file",
+                        "offline repair of erasure-coded volumes");
     }
 }

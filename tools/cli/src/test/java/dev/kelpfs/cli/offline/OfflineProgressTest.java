@@ -34,23 +34,33 @@ class OfflineProgressTest {
         "compact -dir=/data -collection=plain -volumeId=12,compacting plain_12: ,of 1",
         "compact -dir=/data -collection=plain -volumeId=12 -commit -o=json,compacting plain_12: ,of 1",
         "export -dir=/data -collection=plain -volumeId=12 -o=/data/x.tar,exporting plain_12: 10,of 51",
-        "export -dir=/data -collection=plain -volumeId=12 -o=-,exporting plain_12: 10,of 51"})
-    void progressIsTransientOnTerminalAndLineBasedInPipe(String commandLine, String start, String total) throws IOException {
+        "export -dir=/data -collection=plain -volumeId=12 -o=-,exporting plain_12: 10,of 51"
+    })
+    void progressIsTransientOnTerminalAndLineBasedInPipe(String commandLine, String start, String total)
+            throws IOException {
         String shown = withoutMessages(run(true, commandLine).err());
-        List<String> states = Arrays.stream(shown.split("\r\u001b\\[K", -1)).filter(state -> !state.isEmpty()).toList();
+        List<String> states = Arrays.stream(shown.split("\r\u001b\\[K", -1))
+                .filter(state -> !state.isEmpty())
+                .toList();
         assertThat(shown).startsWith(CLEAR_LINE).endsWith(CLEAR_LINE).doesNotContain("\n");
-        assertThat(states).isNotEmpty().anyMatch(state -> state.startsWith(start)).allMatch(state -> state.contains(total));
+        assertThat(states)
+                .isNotEmpty()
+                .anyMatch(state -> state.startsWith(start))
+                .allMatch(state -> state.contains(total));
         FakeWorld piped = run(false, commandLine);
         String work = states.getFirst().split(":")[0];
         String line = commandLine.contains("-o=json") ? "{\"progress\":\"" + work + "\"," : work + ": ";
         assertThat(withoutMessages(piped.err()).lines()).allMatch(each -> each.startsWith(line));
-        assertThat(piped.out().contains(CLEAR_LINE)).as("progress in the output").isFalse();
+        assertThat(piped.out().contains(CLEAR_LINE))
+                .as("progress in the output")
+                .isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({
         "export -dir=/data -collection=plain -volumeId=12",
-        "export -dir=/data -collection=plain -volumeId=12 -o=json"})
+        "export -dir=/data -collection=plain -volumeId=12 -o=json"
+    })
     void listingShowsNoProgress(String commandLine) throws IOException {
         assertThat(run(true, commandLine).err()).isEmpty();
     }

@@ -16,7 +16,8 @@ class TarWriterTest {
 
     @Test
     void archiveIsReadableByCommonsCompress() throws Exception {
-        List<String> names = List.of("a", "b".repeat(100), "c".repeat(101), "d/".repeat(400) + "e", "Grüße/日本", "f".repeat(87), "last");
+        List<String> names = List.of(
+                "a", "b".repeat(100), "c".repeat(101), "d/".repeat(400) + "e", "Grüße/日本", "f".repeat(87), "last");
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         TarWriter tar = new TarWriter(archive);
         for (int i = 0; i < names.size(); i++) {
@@ -27,11 +28,13 @@ class TarWriterTest {
         }
         tar.finish();
         assertThat(archive.size() % 512).isZero();
-        try (TarArchiveInputStream in = new TarArchiveInputStream(new ByteArrayInputStream(archive.toByteArray()), "UTF-8")) {
+        try (TarArchiveInputStream in =
+                new TarArchiveInputStream(new ByteArrayInputStream(archive.toByteArray()), "UTF-8")) {
             for (int i = 0; i < names.size(); i++) {
                 TarArchiveEntry entry = in.getNextEntry();
                 assertThat(entry.getName()).isEqualTo(names.get(i));
-                assertThat(entry.getLastModifiedTime().toInstant()).isEqualTo(Instant.ofEpochSecond(FAR_FUTURE_SECONDS * i));
+                assertThat(entry.getLastModifiedTime().toInstant())
+                        .isEqualTo(Instant.ofEpochSecond(FAR_FUTURE_SECONDS * i));
                 assertThat(entry.isFile()).isTrue();
                 assertThat(entry.getMode() & 0777).isEqualTo(0644);
                 assertThat(in.readAllBytes()).isEqualTo(content(i));

@@ -2,8 +2,8 @@ package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.core.FileId;
-import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.Disk;
+import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
@@ -33,7 +33,8 @@ final class VolumeFixtures {
 
     static void load(FakeWorld world, String set, String base) throws IOException {
         world.disk.createDirectories(DATA);
-        for (String suffix : List.of(".dat", ".idx", ".vif")) write(world.disk, base + suffix, resource(set + "/" + base + suffix));
+        for (String suffix : List.of(".dat", ".idx", ".vif"))
+            write(world.disk, base + suffix, resource(set + "/" + base + suffix));
     }
 
     static VolumeFiles files(String base) {
@@ -66,7 +67,7 @@ final class VolumeFixtures {
     static byte[] bytes(Disk disk, String name) throws IOException {
         try (DiskFile file = disk.open(DATA.resolve(name), Open.READ)) {
             ByteBuffer all = ByteBuffer.allocate((int) file.size());
-            while (all.hasRemaining() && file.read(all, all.position()) > 0) { }
+            while (all.hasRemaining() && file.read(all, all.position()) > 0) {}
             return all.array();
         }
     }

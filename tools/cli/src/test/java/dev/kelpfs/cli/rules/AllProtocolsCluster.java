@@ -59,19 +59,28 @@ final class AllProtocolsCluster implements AutoCloseable {
         Identities identities =
                 Identities.parse(IDENTITIES.formatted(POLICY.replace("\n", " ").replace("\"", "\\\"")), _ -> "");
         S3Config s3 = new S3Config(LOOPBACK, identities);
-        Member embedded = cluster.add(context -> S3Server.start(s3, context.files(), context.environment()).server());
-        Member standalone = cluster.add(context -> S3Server.start(s3, List.of(cluster.filer()), context.environment()).server());
+        Member embedded = cluster.add(context ->
+                S3Server.start(s3, context.files(), context.environment()).server());
+        Member standalone = cluster.add(context -> S3Server.start(s3, List.of(cluster.filer()), context.environment())
+                .server());
         open(new S3Adapter("S3", embedded.address().httpPort()));
         open(new S3Adapter("S3 remote", standalone.address().httpPort()));
-        Member dav = cluster.add(
-                context -> WebDavServer.start(new WebDavConfig(LOOPBACK, identities), context.files(), context.environment()));
+        Member dav = cluster.add(context ->
+                WebDavServer.start(new WebDavConfig(LOOPBACK, identities), context.files(), context.environment()));
         open(new WebDavAdapter(dav.address().httpPort()));
         Member sftp = cluster.add(context -> SftpServer.start(
-                new SftpConfig(LOOPBACK, identities, () -> UsersFile.parse("[]"), List.of(), List.of(), new SftpConfig.Logins(
-                        Set.of("password"), 6, "", Duration.ofMinutes(2), Duration.ZERO)),
-                List.of(cluster.filer()), context.environment()));
+                new SftpConfig(
+                        LOOPBACK,
+                        identities,
+                        () -> UsersFile.parse("[]"),
+                        List.of(),
+                        List.of(),
+                        new SftpConfig.Logins(Set.of("password"), 6, "", Duration.ofMinutes(2), Duration.ZERO)),
+                List.of(cluster.filer()),
+                context.environment()));
         open(new SftpAdapter(sftp.address().httpPort()));
-        if (MountAdapter.isAvailable()) open(new MountAdapter(filer, directory.resolve("mounted"), directory.resolve("unstored")));
+        if (MountAdapter.isAvailable())
+            open(new MountAdapter(filer, directory.resolve("mounted"), directory.resolve("unstored")));
     }
 
     private void open(ProtocolAdapter protocol) {

@@ -34,12 +34,14 @@ final class CellFiles {
     private static final EntryPath RULES = EntryPath.parse("/etc/seaweedfs/filer.conf");
     /** Rules that would prevent the cells' files from being created. */
     private static final Set<Rule> BLOCKING_RULES = Set.of(Rule.READ_ONLY, Rule.SHORT_NAMES);
+
     private static final int WRITERS = 4;
     private static final String WORM_DIRECTORY = "/buckets/table/fixed/";
     /** The file in a cell that is hard-linked into the write-once directory. */
     private static final String LINKED = Cell.RULE_PREFIX + "old";
     /** Suffix of every hard link id. */
     private static final ByteString LINK_ID_SUFFIX = ByteString.copyFrom(new byte[] {1});
+
     private static final String POLICY = """
             {"Statement": {"Effect": "Deny", "Principal": "*", "Action": ["s3:PutObject", "s3:DeleteObject"],
               "Resource": "arn:aws:s3:::table/BUCKET_POLICY/*/a/in/*"}}""";
@@ -52,25 +54,35 @@ final class CellFiles {
 
     /** Creates the files of all cells, in the state that the rules give them. */
     void prepare(List<Cell> cells) throws Exception {
-        put(EntryPath.parse("/buckets/table"), bucket().putExtended("s3-bucket-policy", ByteString.copyFromUtf8(POLICY)).build());
+        put(
+                EntryPath.parse("/buckets/table"),
+                bucket().putExtended("s3-bucket-policy", ByteString.copyFromUtf8(POLICY))
+                        .build());
         put(EntryPath.parse("/buckets/full"), bucket().build());
-        put(EntryPath.parse("/buckets/locked"),
-                bucket().putExtended("Seaweed-X-Amz-Object-Lock-Enabled", ByteString.copyFromUtf8("true")).build());
-        setRules(cells.stream().filter(cell -> !BLOCKING_RULES.contains(cell.rule())).toList());
+        put(
+                EntryPath.parse("/buckets/locked"),
+                bucket().putExtended("Seaweed-X-Amz-Object-Lock-Enabled", ByteString.copyFromUtf8("true"))
+                        .build());
+        setRules(cells.stream()
+                .filter(cell -> !BLOCKING_RULES.contains(cell.rule()))
+                .toList());
         try (ExecutorService threads = Executors.newFixedThreadPool(WRITERS)) {
             List<Future<Cell>> all = new ArrayList<>();
             for (Cell cell : cells) {
                 all.add(threads.submit(() -> {
-                    for (Map.Entry<String, String> file : Cell.filesBefore().entrySet()) store(cell, file.getKey(), file.getValue());
+                    for (Map.Entry<String, String> file : Cell.filesBefore().entrySet())
+                        store(cell, file.getKey(), file.getValue());
                     return cell;
                 }));
             }
             for (Future<Cell> each : all) each.get();
         }
-        List<Cell> linked = cells.stream().filter(cell -> cell.rule() == Rule.OTHER_NAME).toList();
+        List<Cell> linked =
+                cells.stream().filter(cell -> cell.rule() == Rule.OTHER_NAME).toList();
         for (Cell cell : linked) link(cell);
         setRules(cells, "{\"locationPrefix\": \"" + WORM_DIRECTORY + "\", \"worm\": true}");
-        for (Cell cell : linked) change(linkPath(cell), file -> file.getAttributesBuilder().setFileMode(0444));
+        for (Cell cell : linked)
+            change(linkPath(cell), file -> file.getAttributesBuilder().setFileMode(0444));
         put(EntryPath.parse("/buckets/full"), bucket().setQuota(1).build());
     }
 
@@ -81,7 +93,8 @@ final class CellFiles {
 
     private void link(Cell cell) throws IOException {
         EntryPath path = EntryPath.parse(cell.directory() + LINKED);
-        ByteString id = ByteString.copyFrom(Md5.of(path.toString().getBytes(StandardCharsets.UTF_8))).concat(LINK_ID_SUFFIX);
+        ByteString id = ByteString.copyFrom(Md5.of(path.toString().getBytes(StandardCharsets.UTF_8)))
+                .concat(LINK_ID_SUFFIX);
         put(linkPath(cell), change(path, file -> file.setHardLinkId(id).setHardLinkCounter(2)));
     }
 
@@ -101,7 +114,8 @@ final class CellFiles {
     }
 
     private static Entry.Builder bucket() {
-        return Entry.newBuilder().setIsDirectory(true)
+        return Entry.newBuilder()
+                .setIsDirectory(true)
                 .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0770));
     }
 
@@ -116,9 +130,19 @@ final class CellFiles {
     Entry store(EntryPath path, String content, Entry.Builder attributes) throws IOException {
         byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
         long now = Instant.now().getEpochSecond();
-        return files.write(path, new ByteArrayInputStream(bytes), WriteSpec.of("", bytes.length),
-                written -> attributes.addAllChunks(written.chunks()).setAttributes(FuseAttributes.newBuilder().setFileMode(0644)
-                        .setFileSize(bytes.length).setMd5(written.md5()).setMtime(now).setCrtime(now)).build(),
+        return files.write(
+                path,
+                new ByteArrayInputStream(bytes),
+                WriteSpec.of("", bytes.length),
+                written -> attributes
+                        .addAllChunks(written.chunks())
+                        .setAttributes(FuseAttributes.newBuilder()
+                                .setFileMode(0644)
+                                .setFileSize(bytes.length)
+                                .setMd5(written.md5())
+                                .setMtime(now)
+                                .setCrtime(now))
+                        .build(),
                 entry -> put(path, entry));
     }
 
@@ -142,16 +166,24 @@ final class CellFiles {
      * @param more additional rules as JSON
      */
     private void setRules(List<Cell> cells, String... more) throws IOException {
-        Stream<String> cellRules = cells.stream().filter(cell -> !cell.rule().json.isEmpty())
-                .map(cell -> "{\"locationPrefix\": \"" + cell.directory() + Cell.RULE_PREFIX + "\", " + cell.rule().json + "}");
+        Stream<String> cellRules = cells.stream()
+                .filter(cell -> !cell.rule().json.isEmpty())
+                .map(cell -> "{\"locationPrefix\": \"" + cell.directory() + Cell.RULE_PREFIX + "\", " + cell.rule().json
+                        + "}");
         String rules = Stream.concat(cellRules, Stream.of(more))
                 .collect(Collectors.joining(",\n", "{\"version\": 1, \"locations\": [", "]}"));
-        put(RULES, Entry.newBuilder().setContent(ByteString.copyFromUtf8(rules))
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length())).build());
+        put(
+                RULES,
+                Entry.newBuilder()
+                        .setContent(ByteString.copyFromUtf8(rules))
+                        .setAttributes(
+                                FuseAttributes.newBuilder().setFileMode(0644).setFileSize(rules.length()))
+                        .build());
     }
 
     String content(Entry entry) throws IOException {
-        try (InputStream in = StoredContent.open(files, entry, 0, entry.getAttributes().getFileSize())) {
+        try (InputStream in =
+                StoredContent.open(files, entry, 0, entry.getAttributes().getFileSize())) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

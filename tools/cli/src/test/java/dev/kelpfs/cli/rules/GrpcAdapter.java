@@ -30,26 +30,42 @@ record GrpcAdapter(FilerClient filer, InProcessCluster cluster, Path backup) imp
 
     @Override
     public Set<Operation> unsupported() {
-        return EnumSet.of(Operation.PARTS, Operation.COPY_IN, Operation.COPY_OVER, Operation.COPY_OUT, Operation.COPY_DIRECTORY_IN,
-                Operation.DELETE_BATCH, Operation.EDIT);
+        return EnumSet.of(
+                Operation.PARTS,
+                Operation.COPY_IN,
+                Operation.COPY_OVER,
+                Operation.COPY_OUT,
+                Operation.COPY_DIRECTORY_IN,
+                Operation.DELETE_BATCH,
+                Operation.EDIT);
     }
 
     @Override
     public void run(Operation operation, String from, String to) throws Exception {
         try {
             switch (operation) {
-                case UPLOAD, REPLACE -> filer.data().store(to, new ByteArrayInputStream(CONTENT), Entry.getDefaultInstance());
+                case UPLOAD, REPLACE ->
+                    filer.data().store(to, new ByteArrayInputStream(CONTENT), Entry.getDefaultInstance());
                 case RESTORE -> restore(to);
                 case APPEND -> filer.append(to, List.of(filer.data().write(to, CONTENT, 0, Placement.DEFAULT, false)));
-                case MOVE_IN, MOVE_OVER, MOVE_OUT, MOVE_DIRECTORY_IN, MOVE_DIRECTORY_OUT, RENAME_DIRECTORY, MOVE_ABOVE ->
-                        filer.rename(from, to);
+                case MOVE_IN,
+                        MOVE_OVER,
+                        MOVE_OUT,
+                        MOVE_DIRECTORY_IN,
+                        MOVE_DIRECTORY_OUT,
+                        RENAME_DIRECTORY,
+                        MOVE_ABOVE -> filer.rename(from, to);
                 case DELETE, DELETE_ABOVE -> {
                     int slash = from.lastIndexOf('/');
-                    filer.delete(DeleteEntryRequest.newBuilder().setDirectory(from.substring(0, slash)).setName(from.substring(slash + 1))
-                            .setIsDeleteData(true).setIsRecursive(operation == Operation.DELETE_ABOVE).build());
+                    filer.delete(DeleteEntryRequest.newBuilder()
+                            .setDirectory(from.substring(0, slash))
+                            .setName(from.substring(slash + 1))
+                            .setIsDeleteData(true)
+                            .setIsRecursive(operation == Operation.DELETE_ABOVE)
+                            .build());
                 }
                 case PARTS, EDIT, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH ->
-                        throw new IllegalArgumentException(name() + " does not support " + operation);
+                    throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (FilerException rejected) {
             if (!rejected.changedNothing() || rejected.reason() == FilerException.Reason.BUSY) throw rejected;
@@ -60,10 +76,17 @@ record GrpcAdapter(FilerClient filer, InProcessCluster cluster, Path backup) imp
     /** Restores the file's metadata with the shell. */
     private void restore(String path) throws Exception {
         int slash = path.lastIndexOf('/');
-        Entry file = Entry.newBuilder().setName(path.substring(slash + 1))
+        Entry file = Entry.newBuilder()
+                .setName(path.substring(slash + 1))
                 .addChunks(filer.data().write(path, CONTENT, 0, Placement.DEFAULT, false))
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(CONTENT.length)).build();
-        MetadataFile.write(backup, sink -> sink.accept(FullEntry.newBuilder().setDir(path.substring(0, slash)).setEntry(file).build()));
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setFileSize(CONTENT.length))
+                .build();
+        MetadataFile.write(
+                backup,
+                sink -> sink.accept(FullEntry.newBuilder()
+                        .setDir(path.substring(0, slash))
+                        .setEntry(file)
+                        .build()));
         InProcessCluster.ShellResult loaded = cluster.shell("fs.meta.load " + backup);
         if (!loaded.succeeded()) throw new RejectedException(loaded.err());
     }

@@ -34,8 +34,15 @@ final class HadoopAdapter implements ProtocolAdapter {
 
     @Override
     public Set<Operation> unsupported() {
-        return EnumSet.of(Operation.RESTORE, Operation.PARTS, Operation.COPY_IN, Operation.COPY_OVER, Operation.COPY_OUT,
-                Operation.COPY_DIRECTORY_IN, Operation.DELETE_BATCH, Operation.EDIT);
+        return EnumSet.of(
+                Operation.RESTORE,
+                Operation.PARTS,
+                Operation.COPY_IN,
+                Operation.COPY_OVER,
+                Operation.COPY_OUT,
+                Operation.COPY_DIRECTORY_IN,
+                Operation.DELETE_BATCH,
+                Operation.EDIT);
     }
 
     @Override
@@ -45,12 +52,18 @@ final class HadoopAdapter implements ProtocolAdapter {
                 case UPLOAD -> write(files.create(new Path(to), false));
                 case REPLACE -> write(files.create(new Path(to), true));
                 case APPEND -> write(files.append(new Path(to)));
-                case MOVE_IN, MOVE_OVER, MOVE_OUT, MOVE_DIRECTORY_IN, MOVE_DIRECTORY_OUT, RENAME_DIRECTORY, MOVE_ABOVE -> move(from, to);
+                case MOVE_IN,
+                        MOVE_OVER,
+                        MOVE_OUT,
+                        MOVE_DIRECTORY_IN,
+                        MOVE_DIRECTORY_OUT,
+                        RENAME_DIRECTORY,
+                        MOVE_ABOVE -> move(from, to);
                 case DELETE, DELETE_ABOVE -> {
                     if (!files.delete(new Path(from), true)) throw new FileNotFoundException(from);
                 }
                 case RESTORE, PARTS, EDIT, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH ->
-                        throw new IllegalArgumentException(name() + " does not support " + operation);
+                    throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (IOException rejected) {
             // Hadoop has no dedicated exception for rule violations.

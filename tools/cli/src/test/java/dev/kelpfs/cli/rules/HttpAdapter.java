@@ -4,10 +4,10 @@ import dev.kelpfs.core.ServerAddress;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -42,24 +42,34 @@ final class HttpAdapter implements ProtocolAdapter {
             case PARTS -> resumable(to);
             case COPY_IN, COPY_OVER, COPY_OUT -> send("POST", to + "?overwrite=true&cp.from=" + from, "");
             case MOVE_IN, MOVE_OVER, MOVE_OUT, MOVE_DIRECTORY_IN, MOVE_DIRECTORY_OUT, RENAME_DIRECTORY, MOVE_ABOVE ->
-                    send("POST", to + "?mv.from=" + from, "");
+                send("POST", to + "?mv.from=" + from, "");
             case DELETE -> send("DELETE", from, "");
             case DELETE_ABOVE -> send("DELETE", from + "?recursive=true", "");
-            case RESTORE, COPY_DIRECTORY_IN, DELETE_BATCH -> throw new IllegalArgumentException(name() + " does not support " + operation);
+            case RESTORE, COPY_DIRECTORY_IN, DELETE_BATCH ->
+                throw new IllegalArgumentException(name() + " does not support " + operation);
         }
     }
 
     private void resumable(String path) throws Exception {
-        HttpResponse<String> created = http.send(request("/.tus" + path).header("Tus-Resumable", "1.0.0")
-                .header("Upload-Length", Integer.toString(Operation.CONTENT.length())).POST(BodyPublishers.noBody()).build(),
+        HttpResponse<String> created = http.send(
+                request("/.tus" + path)
+                        .header("Tus-Resumable", "1.0.0")
+                        .header("Upload-Length", Integer.toString(Operation.CONTENT.length()))
+                        .POST(BodyPublishers.noBody())
+                        .build(),
                 BodyHandlers.ofString());
         checkResponse(created);
         String upload = created.headers().firstValue("Location").orElseThrow();
         int half = Operation.CONTENT.length() / 2;
         for (int at : new int[] {0, half}) {
             String part = at == 0 ? Operation.CONTENT.substring(0, half) : Operation.CONTENT.substring(half);
-            checkResponse(http.send(request(upload).header("Tus-Resumable", "1.0.0").header("Upload-Offset", Integer.toString(at))
-                    .header("Content-Type", "application/offset+octet-stream").method("PATCH", BodyPublishers.ofString(part)).build(),
+            checkResponse(http.send(
+                    request(upload)
+                            .header("Tus-Resumable", "1.0.0")
+                            .header("Upload-Offset", Integer.toString(at))
+                            .header("Content-Type", "application/offset+octet-stream")
+                            .method("PATCH", BodyPublishers.ofString(part))
+                            .build(),
                     BodyHandlers.ofString()));
         }
     }
@@ -69,7 +79,8 @@ final class HttpAdapter implements ProtocolAdapter {
     }
 
     private void send(String method, String target, String body) throws Exception {
-        checkResponse(http.send(request(target).method(method, BodyPublishers.ofString(body)).build(), BodyHandlers.ofString()));
+        checkResponse(http.send(
+                request(target).method(method, BodyPublishers.ofString(body)).build(), BodyHandlers.ofString()));
     }
 
     /** Checks a response, distinguishing rejections from server failures. */

@@ -33,13 +33,32 @@ final class MountAdapter implements ProtocolAdapter {
     MountAdapter(FilerClient filer, Path directory, Path spool) throws IOException {
         this.directory = Files.createDirectory(directory);
         this.mount = Mount.open(
-                filer, new MountOptions("/", directory.toString(), "rules", Placement.DEFAULT, 1 << 20, 32 << 20, false, false,
-                        IdMap.parse(""), IdMap.parse(""), 0755, false, Duration.ofSeconds(1).toNanos(), spool),
-                RealDisk.create(), InstantSource.system(), Ticker.system(), new Random(), Restart.NONE);
+                filer,
+                new MountOptions(
+                        "/",
+                        directory.toString(),
+                        "rules",
+                        Placement.DEFAULT,
+                        1 << 20,
+                        32 << 20,
+                        false,
+                        false,
+                        IdMap.parse(""),
+                        IdMap.parse(""),
+                        0755,
+                        false,
+                        Duration.ofSeconds(1).toNanos(),
+                        spool),
+                RealDisk.create(),
+                InstantSource.system(),
+                Ticker.system(),
+                new Random(),
+                Restart.NONE);
     }
 
     static boolean isAvailable() {
-        boolean mayMount = System.getProperty("user.name").equals("root") || Files.isExecutable(Path.of("/usr/bin/fusermount3"));
+        boolean mayMount =
+                System.getProperty("user.name").equals("root") || Files.isExecutable(Path.of("/usr/bin/fusermount3"));
         return mayMount && Files.isWritable(Path.of("/dev/fuse"));
     }
 
@@ -50,8 +69,15 @@ final class MountAdapter implements ProtocolAdapter {
 
     @Override
     public Set<Operation> unsupported() {
-        return EnumSet.of(Operation.RESTORE, Operation.PARTS, Operation.COPY_IN, Operation.COPY_OVER, Operation.COPY_OUT,
-                Operation.COPY_DIRECTORY_IN, Operation.DELETE_BATCH, Operation.DELETE_ABOVE);
+        return EnumSet.of(
+                Operation.RESTORE,
+                Operation.PARTS,
+                Operation.COPY_IN,
+                Operation.COPY_OVER,
+                Operation.COPY_OUT,
+                Operation.COPY_DIRECTORY_IN,
+                Operation.DELETE_BATCH,
+                Operation.DELETE_ABOVE);
     }
 
     @Override
@@ -70,11 +96,16 @@ final class MountAdapter implements ProtocolAdapter {
                         file.write(StandardCharsets.UTF_8.encode(Operation.CONTENT), 1);
                     }
                 }
-                case MOVE_IN, MOVE_OVER, MOVE_OUT, MOVE_DIRECTORY_IN, MOVE_DIRECTORY_OUT, RENAME_DIRECTORY, MOVE_ABOVE ->
-                        Files.move(local(from), local(to), StandardCopyOption.ATOMIC_MOVE);
+                case MOVE_IN,
+                        MOVE_OVER,
+                        MOVE_OUT,
+                        MOVE_DIRECTORY_IN,
+                        MOVE_DIRECTORY_OUT,
+                        RENAME_DIRECTORY,
+                        MOVE_ABOVE -> Files.move(local(from), local(to), StandardCopyOption.ATOMIC_MOVE);
                 case DELETE -> Files.delete(local(from));
                 case RESTORE, PARTS, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH, DELETE_ABOVE ->
-                        throw new IllegalArgumentException(name() + " does not support " + operation);
+                    throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (IOException rejected) {
             if (rejected.getMessage().contains(FAILURE)) throw rejected;

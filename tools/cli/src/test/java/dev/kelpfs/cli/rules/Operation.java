@@ -69,11 +69,13 @@ enum Operation {
         Map<String, String> after = new TreeMap<>(before);
         if (from.isEmpty()) {
             String old = before.getOrDefault(to, "");
-            after.put(to, switch (this) {
-                case APPEND -> old + CONTENT;
-                case EDIT -> old.charAt(0) + CONTENT + old.substring(1 + CONTENT.length());
-                default -> CONTENT;
-            });
+            after.put(
+                    to,
+                    switch (this) {
+                        case APPEND -> old + CONTENT;
+                        case EDIT -> old.charAt(0) + CONTENT + old.substring(1 + CONTENT.length());
+                        default -> CONTENT;
+                    });
             return after;
         }
         before.forEach((path, content) -> {

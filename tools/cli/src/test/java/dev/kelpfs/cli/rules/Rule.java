@@ -10,8 +10,15 @@ enum Rule {
     SHORT_NAMES("\"maxFileNameLength\": 2", "max_file_name_length"),
     TIME_TO_LIVE("\"ttl\": \"3d\"", "ttl"),
     /** Placement settings, all of which go into a single request to the master. */
-    PLACE("\"replication\": \"001\", \"rack\": \"r2\"",
-            "collection", "replication", "disk_type", "data_center", "rack", "data_node", "volume_growth_count"),
+    PLACE(
+            "\"replication\": \"001\", \"rack\": \"r2\"",
+            "collection",
+            "replication",
+            "disk_type",
+            "data_center",
+            "rack",
+            "data_node",
+            "volume_growth_count"),
     SYNCED("\"fsync\": true", "fsync"),
     KEPT_DATA("\"disableChunkDeletion\": true", "disable_chunk_deletion"),
     /** The file has a hard link, created before the rule, under a write-once path. */

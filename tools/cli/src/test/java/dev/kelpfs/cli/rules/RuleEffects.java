@@ -51,7 +51,8 @@ final class RuleEffects {
                 String problem = problem(result, file.getKey(), file.getValue(), volumes);
                 if (!problem.isEmpty()) violations.add(result.cell + ": " + file.getKey() + " " + problem);
             }
-            if (result.cell.rule() == Rule.KEPT_DATA && !keepsData(result)) violations.add(result.cell + ": data was deleted");
+            if (result.cell.rule() == Rule.KEPT_DATA && !keepsData(result))
+                violations.add(result.cell + ": data was deleted");
         }
         return violations;
     }
@@ -70,17 +71,22 @@ final class RuleEffects {
             case WRITE_ONCE -> isUnderRule == file.getWormEnforcedAtTsNs() > 0 ? "" : "is protected: " + !isUnderRule;
             case TIME_TO_LIVE -> {
                 boolean hasTtl = file.getAttributes().getTtlSec() > 0;
-                if (isUnderRule != hasTtl) yield "has a TTL of " + file.getAttributes().getTtlSec() + " seconds";
-                boolean dataHasTtl = file.getChunksList().stream().anyMatch(chunk -> replicas(chunk, volumes).volume.getTtl() != 0);
+                if (isUnderRule != hasTtl)
+                    yield "has a TTL of " + file.getAttributes().getTtlSec() + " seconds";
+                boolean dataHasTtl = file.getChunksList().stream()
+                        .anyMatch(chunk -> replicas(chunk, volumes).volume.getTtl() != 0);
                 yield dataHasTtl == isUnderRule ? "" : "has data with a different TTL";
             }
             case PLACE -> {
                 if (!isUnderRule || !result.cell.operation().storesData()) yield "";
-                boolean isPlacedCorrectly = file.getChunksList().stream().map(chunk -> replicas(chunk, volumes)).allMatch(replicas ->
-                        replicas.volume.getReplicaPlacement() == BOTH_IN_ONE_RACK && replicas.racks.equals(List.of("r2", "r2")));
+                boolean isPlacedCorrectly = file.getChunksList().stream()
+                        .map(chunk -> replicas(chunk, volumes))
+                        .allMatch(replicas -> replicas.volume.getReplicaPlacement() == BOTH_IN_ONE_RACK
+                                && replicas.racks.equals(List.of("r2", "r2")));
                 yield isPlacedCorrectly ? "" : "has misplaced data";
             }
-            case OBJECT_LOCK -> !isUnderRule && file.containsExtended(LockAttributes.HOLD) ? "inherited the source's legal hold" : "";
+            case OBJECT_LOCK ->
+                !isUnderRule && file.containsExtended(LockAttributes.HOLD) ? "inherited the source's legal hold" : "";
             case READ_ONLY, SHORT_NAMES, SYNCED, KEPT_DATA, OTHER_NAME, POLICY, BUCKET_POLICY, QUOTA -> "";
         };
     }
@@ -100,7 +106,8 @@ final class RuleEffects {
      * deleted data.
      */
     private boolean isStored(FileId id) throws IOException {
-        try (KelpClient client = KelpClient.connect(ClientOptions.of(cluster.servers().masterAddress()))) {
+        try (KelpClient client =
+                KelpClient.connect(ClientOptions.of(cluster.servers().masterAddress()))) {
             return client.info(id).isPresent();
         }
     }
@@ -119,7 +126,9 @@ final class RuleEffects {
             for (DataNodeInfo node : rack.getDataNodeInfosList()) {
                 for (DiskInfo disk : node.getDiskInfosMap().values()) {
                     for (VolumeInformationMessage volume : disk.getVolumeInfosList()) {
-                        volumes.computeIfAbsent((long) volume.getId(), _ -> new Replicas(new ArrayList<>(), volume)).racks.add(rack.getId());
+                        volumes.computeIfAbsent((long) volume.getId(), _ -> new Replicas(new ArrayList<>(), volume))
+                                .racks
+                                .add(rack.getId());
                     }
                 }
             }

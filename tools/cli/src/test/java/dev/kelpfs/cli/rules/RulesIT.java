@@ -30,7 +30,8 @@ class RulesIT {
     @Test
     void enforcesEveryRuleOnEveryProtocol() throws Exception {
         SyncCountingDisk syncs = new SyncCountingDisk(RealDisk.create());
-        try (TestDirectory directory = TestDirectory.create("rules"); AllProtocolsCluster cluster = new AllProtocolsCluster(directory, syncs)) {
+        try (TestDirectory directory = TestDirectory.create("rules");
+                AllProtocolsCluster cluster = new AllProtocolsCluster(directory, syncs)) {
             List<Cell> cells = new ArrayList<>();
             for (ProtocolAdapter protocol : cluster.protocols()) {
                 for (Rule rule : Rule.values()) {
@@ -49,7 +50,8 @@ class RulesIT {
                 long before = syncs.count();
                 String problem = run(files, cell, results);
                 boolean mustSync = cell.rule() == Rule.SYNCED
-                        && cell.operation().to.startsWith(Cell.RULE_PREFIX) && cell.operation().storesData();
+                        && cell.operation().to.startsWith(Cell.RULE_PREFIX)
+                        && cell.operation().storesData();
                 if (problem.isEmpty() && mustSync && syncs.count() == before) problem = "was not synced";
                 if (!problem.isEmpty()) violations.add(cell + ": " + problem);
             }
@@ -79,7 +81,8 @@ class RulesIT {
         boolean isRejected = !rejection.isEmpty();
         boolean isExpected = isRejected != cell.isAllowed() || cell.mayBeRejected();
         if (isRejected && !isExpected) return "rejected, " + rejection;
-        if (cell.rule() == Rule.OTHER_NAME && !files.isLinkUnchanged(cell)) return "modified a hard link to a write-once file";
+        if (cell.rule() == Rule.OTHER_NAME && !files.isLinkUnchanged(cell))
+            return "modified a hard link to a write-once file";
         Map<String, Entry> now = files.in(cell);
         Map<String, String> found = new TreeMap<>();
         for (String path : now.keySet()) found.put(path, files.content(now.get(path)));
@@ -92,14 +95,22 @@ class RulesIT {
 
     @Test
     void coversEveryS3WriteOperation() {
-        assertThat(Stream.of(S3Operation.values()).filter(S3Operation::isRequest)
-                .filter(each -> each.action() == ActionKind.WRITE && !each.name().contains("BUCKET")))
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(S3Adapter.OPERATIONS.stream(), S3Adapter.ATTRIBUTE_OPERATIONS.stream()).toList());
+        assertThat(Stream.of(S3Operation.values())
+                        .filter(S3Operation::isRequest)
+                        .filter(each -> each.action() == ActionKind.WRITE
+                                && !each.name().contains("BUCKET")))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(S3Adapter.OPERATIONS.stream(), S3Adapter.ATTRIBUTE_OPERATIONS.stream())
+                                .toList());
     }
 
     @Test
     void coversEveryPathRuleField() {
-        assertThat(FilerConf.PathConf.getDescriptor().getFields()).extracting(FieldDescriptor::getName).containsExactlyInAnyOrderElementsOf(
-                Stream.concat(Stream.of("location_prefix"), Stream.of(Rule.values()).flatMap(rule -> rule.fields.stream())).toList());
+        assertThat(FilerConf.PathConf.getDescriptor().getFields())
+                .extracting(FieldDescriptor::getName)
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                Stream.of("location_prefix"),
+                                Stream.of(Rule.values()).flatMap(rule -> rule.fields.stream()))
+                        .toList());
     }
 }

@@ -20,13 +20,22 @@ import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 final class S3Adapter implements ProtocolAdapter {
     /** Operations that modify files, as opposed to only their attributes. */
     static final Set<S3Operation> OPERATIONS = EnumSet.of(
-            S3Operation.PUT_OBJECT, S3Operation.CREATE_MULTIPART_UPLOAD, S3Operation.UPLOAD_PART, S3Operation.COMPLETE_MULTIPART_UPLOAD,
-            S3Operation.COPY_OBJECT, S3Operation.RENAME_OBJECT, S3Operation.DELETE_OBJECT, S3Operation.DELETE_OBJECTS,
+            S3Operation.PUT_OBJECT,
+            S3Operation.CREATE_MULTIPART_UPLOAD,
+            S3Operation.UPLOAD_PART,
+            S3Operation.COMPLETE_MULTIPART_UPLOAD,
+            S3Operation.COPY_OBJECT,
+            S3Operation.RENAME_OBJECT,
+            S3Operation.DELETE_OBJECT,
+            S3Operation.DELETE_OBJECTS,
             // Covered by the above: a form POST is an upload, a copied part is a part, and an aborted upload leaves no
             // file.
-            S3Operation.POST_OBJECT, S3Operation.UPLOAD_PART_COPY, S3Operation.ABORT_MULTIPART_UPLOAD);
-    static final Set<S3Operation> ATTRIBUTE_OPERATIONS = EnumSet.of(
-            S3Operation.RESTORE_OBJECT, S3Operation.PUT_OBJECT_RETENTION, S3Operation.PUT_OBJECT_LEGAL_HOLD);
+            S3Operation.POST_OBJECT,
+            S3Operation.UPLOAD_PART_COPY,
+            S3Operation.ABORT_MULTIPART_UPLOAD);
+
+    static final Set<S3Operation> ATTRIBUTE_OPERATIONS =
+            EnumSet.of(S3Operation.RESTORE_OBJECT, S3Operation.PUT_OBJECT_RETENTION, S3Operation.PUT_OBJECT_LEGAL_HOLD);
 
     private static final String BUCKETS = "/buckets/";
 
@@ -35,11 +44,14 @@ final class S3Adapter implements ProtocolAdapter {
 
     S3Adapter(String name, int port) {
         this.name = name;
-        this.client = S3Client.builder().endpointOverride(URI.create("http://127.0.0.1:" + port)).forcePathStyle(true)
-                .region(Region.US_EAST_1).httpClient(UrlConnectionHttpClient.create())
-                .overrideConfiguration(options -> options.retryStrategy(
-                        retries -> retries.maxAttempts(1)))
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(AllProtocolsCluster.USER, AllProtocolsCluster.SECRET)))
+        this.client = S3Client.builder()
+                .endpointOverride(URI.create("http://127.0.0.1:" + port))
+                .forcePathStyle(true)
+                .region(Region.US_EAST_1)
+                .httpClient(UrlConnectionHttpClient.create())
+                .overrideConfiguration(options -> options.retryStrategy(retries -> retries.maxAttempts(1)))
+                .credentialsProvider(StaticCredentialsProvider.create(
+                        AwsBasicCredentials.create(AllProtocolsCluster.USER, AllProtocolsCluster.SECRET)))
                 .build();
     }
 
@@ -55,8 +67,16 @@ final class S3Adapter implements ProtocolAdapter {
 
     @Override
     public Set<Operation> unsupported() {
-        return EnumSet.of(Operation.RESTORE, Operation.APPEND, Operation.EDIT, Operation.COPY_DIRECTORY_IN, Operation.MOVE_DIRECTORY_IN,
-                Operation.MOVE_DIRECTORY_OUT, Operation.RENAME_DIRECTORY, Operation.MOVE_ABOVE, Operation.DELETE_ABOVE);
+        return EnumSet.of(
+                Operation.RESTORE,
+                Operation.APPEND,
+                Operation.EDIT,
+                Operation.COPY_DIRECTORY_IN,
+                Operation.MOVE_DIRECTORY_IN,
+                Operation.MOVE_DIRECTORY_OUT,
+                Operation.RENAME_DIRECTORY,
+                Operation.MOVE_ABOVE,
+                Operation.DELETE_ABOVE);
     }
 
     @Override
@@ -68,21 +88,35 @@ final class S3Adapter implements ProtocolAdapter {
         try {
             switch (operation) {
                 case UPLOAD, REPLACE ->
-                        client.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromString(Operation.CONTENT));
+                    client.putObject(
+                            request -> request.bucket(bucket).key(key), RequestBody.fromString(Operation.CONTENT));
                 case PARTS -> multipartUpload(bucket, key);
-                case COPY_IN, COPY_OVER, COPY_OUT -> client.copyObject(request -> request.sourceBucket(bucket)
-                        .sourceKey(source.substring(bucket.length() + 1)).destinationBucket(bucket).destinationKey(key));
+                case COPY_IN, COPY_OVER, COPY_OUT ->
+                    client.copyObject(request -> request.sourceBucket(bucket)
+                            .sourceKey(source.substring(bucket.length() + 1))
+                            .destinationBucket(bucket)
+                            .destinationKey(key));
                 case MOVE_IN, MOVE_OVER, MOVE_OUT ->
-                        client.renameObject(request -> request.bucket(bucket).key(key).renameSource("/" + source));
-                case DELETE -> client.deleteObject(request -> request.bucket(bucket).key(key));
+                    client.renameObject(
+                            request -> request.bucket(bucket).key(key).renameSource("/" + source));
+                case DELETE ->
+                    client.deleteObject(request -> request.bucket(bucket).key(key));
                 case DELETE_BATCH -> {
                     DeleteObjectsResponse deleted = client.deleteObjects(request -> request.bucket(bucket)
-                            .delete(all -> all.objects(ObjectIdentifier.builder().key(key).build())));
-                    if (deleted.hasErrors()) throw new RejectedException(deleted.errors().toString());
+                            .delete(all -> all.objects(
+                                    ObjectIdentifier.builder().key(key).build())));
+                    if (deleted.hasErrors())
+                        throw new RejectedException(deleted.errors().toString());
                 }
-                case RESTORE, APPEND, EDIT, COPY_DIRECTORY_IN, MOVE_DIRECTORY_IN, MOVE_DIRECTORY_OUT, RENAME_DIRECTORY, MOVE_ABOVE,
-                    DELETE_ABOVE ->
-                        throw new IllegalArgumentException(name() + " does not support " + operation);
+                case RESTORE,
+                        APPEND,
+                        EDIT,
+                        COPY_DIRECTORY_IN,
+                        MOVE_DIRECTORY_IN,
+                        MOVE_DIRECTORY_OUT,
+                        RENAME_DIRECTORY,
+                        MOVE_ABOVE,
+                        DELETE_ABOVE -> throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (SdkServiceException failed) {
             if (failed.statusCode() >= 500) throw new IOException(failed);
@@ -91,11 +125,18 @@ final class S3Adapter implements ProtocolAdapter {
     }
 
     private void multipartUpload(String bucket, String key) {
-        String id = client.createMultipartUpload(request -> request.bucket(bucket).key(key)).uploadId();
-        String tag = client.uploadPart(request -> request.bucket(bucket).key(key).uploadId(id).partNumber(1),
-                RequestBody.fromString(Operation.CONTENT)).eTag();
-        client.completeMultipartUpload(request -> request.bucket(bucket).key(key).uploadId(id)
-                .multipartUpload(all -> all.parts(CompletedPart.builder().partNumber(1).eTag(tag).build())));
+        String id = client.createMultipartUpload(
+                        request -> request.bucket(bucket).key(key))
+                .uploadId();
+        String tag = client.uploadPart(
+                        request -> request.bucket(bucket).key(key).uploadId(id).partNumber(1),
+                        RequestBody.fromString(Operation.CONTENT))
+                .eTag();
+        client.completeMultipartUpload(request -> request.bucket(bucket)
+                .key(key)
+                .uploadId(id)
+                .multipartUpload(all -> all.parts(
+                        CompletedPart.builder().partNumber(1).eTag(tag).build())));
     }
 
     @Override

@@ -9,10 +9,10 @@ import java.util.Set;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
 import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.sftp.client.SftpClient;
 import org.apache.sshd.sftp.client.SftpClient.CloseableHandle;
 import org.apache.sshd.sftp.client.SftpClient.CopyMode;
 import org.apache.sshd.sftp.client.SftpClient.OpenMode;
-import org.apache.sshd.sftp.client.SftpClient;
 import org.apache.sshd.sftp.client.SftpClientFactory;
 import org.apache.sshd.sftp.common.SftpException;
 
@@ -25,7 +25,9 @@ final class SftpAdapter implements ProtocolAdapter {
     SftpAdapter(int port) throws IOException {
         ssh.setServerKeyVerifier(AcceptAllServerKeyVerifier.INSTANCE);
         ssh.start();
-        session = ssh.connect(AllProtocolsCluster.USER, "127.0.0.1", port).verify(Await.MAX_TIMEOUT).getSession();
+        session = ssh.connect(AllProtocolsCluster.USER, "127.0.0.1", port)
+                .verify(Await.MAX_TIMEOUT)
+                .getSession();
         session.addPasswordIdentity(AllProtocolsCluster.SECRET);
         session.auth().verify(Await.MAX_TIMEOUT);
         files = SftpClientFactory.instance().createSftpClient(session);
@@ -43,8 +45,15 @@ final class SftpAdapter implements ProtocolAdapter {
 
     @Override
     public Set<Operation> unsupported() {
-        return EnumSet.of(Operation.RESTORE, Operation.PARTS, Operation.COPY_IN, Operation.COPY_OVER, Operation.COPY_OUT,
-                Operation.COPY_DIRECTORY_IN, Operation.DELETE_BATCH, Operation.DELETE_ABOVE);
+        return EnumSet.of(
+                Operation.RESTORE,
+                Operation.PARTS,
+                Operation.COPY_IN,
+                Operation.COPY_OVER,
+                Operation.COPY_OUT,
+                Operation.COPY_DIRECTORY_IN,
+                Operation.DELETE_BATCH,
+                Operation.DELETE_ABOVE);
     }
 
     @Override
@@ -58,15 +67,17 @@ final class SftpAdapter implements ProtocolAdapter {
                         files.write(file, 1, Operation.CONTENT.getBytes(StandardCharsets.UTF_8));
                     }
                 }
-                case MOVE_IN, MOVE_OUT, MOVE_DIRECTORY_IN, MOVE_DIRECTORY_OUT, RENAME_DIRECTORY, MOVE_ABOVE -> files.rename(from, to);
+                case MOVE_IN, MOVE_OUT, MOVE_DIRECTORY_IN, MOVE_DIRECTORY_OUT, RENAME_DIRECTORY, MOVE_ABOVE ->
+                    files.rename(from, to);
                 case MOVE_OVER -> files.rename(from, to, CopyMode.Overwrite);
                 case DELETE -> files.remove(from);
                 case RESTORE, PARTS, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH, DELETE_ABOVE ->
-                        throw new IllegalArgumentException(name() + " does not support " + operation);
+                    throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (SftpException rejected) {
             // Clients show this message to their users.
-            if (rejected.getMessage().contains("General failure")) throw new AssertionError("rejected without a reason", rejected);
+            if (rejected.getMessage().contains("General failure"))
+                throw new AssertionError("rejected without a reason", rejected);
             throw new RejectedException(rejected.getStatus() + " " + rejected.getMessage());
         }
     }

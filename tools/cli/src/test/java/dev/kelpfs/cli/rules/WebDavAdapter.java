@@ -2,8 +2,8 @@ package dev.kelpfs.cli.rules;
 
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -40,17 +40,22 @@ final class WebDavAdapter implements ProtocolAdapter {
             case UPLOAD, REPLACE -> send("PUT", to, "");
             case COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN -> send("COPY", from, to);
             case MOVE_IN, MOVE_OVER, MOVE_OUT, MOVE_DIRECTORY_IN, MOVE_DIRECTORY_OUT, RENAME_DIRECTORY, MOVE_ABOVE ->
-                    send("MOVE", from, to);
+                send("MOVE", from, to);
             case DELETE, DELETE_ABOVE -> send("DELETE", from, "");
-            case RESTORE, PARTS, APPEND, EDIT, DELETE_BATCH -> throw new IllegalArgumentException(name() + " does not support " + operation);
+            case RESTORE, PARTS, APPEND, EDIT, DELETE_BATCH ->
+                throw new IllegalArgumentException(name() + " does not support " + operation);
         }
     }
 
     private void send(String method, String path, String destination) throws Exception {
         String login = AllProtocolsCluster.USER + ":" + AllProtocolsCluster.SECRET;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + path))
-                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
-                .method(method, method.equals("PUT") ? BodyPublishers.ofString(Operation.CONTENT) : BodyPublishers.noBody());
+                .header(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
+                .method(
+                        method,
+                        method.equals("PUT") ? BodyPublishers.ofString(Operation.CONTENT) : BodyPublishers.noBody());
         if (!destination.isEmpty()) request.header("Destination", server + destination);
         HttpAdapter.checkResponse(http.send(request.build(), BodyHandlers.ofString()));
     }

@@ -11,8 +11,8 @@ import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationDirectory;
 import dev.kelpfs.core.config.ConfigurationLoader;
 import dev.kelpfs.core.config.KnownKey;
-import dev.kelpfs.filer.FilerKeys;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filer.FilerKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,14 +29,26 @@ class ScaffoldTest {
     private static Configuration load(String name, String text) {
         ConfigurationDirectory place = ConfigurationDirectory.of("/c", Optional.empty());
         return new ConfigurationLoader(
-                place, file -> file.equals(Path.of("/c/" + name + ".toml")) ? Optional.of(text) : Optional.empty(), Map.of(),
-                ConfigurationKeys.ALL)
+                        place,
+                        file -> file.equals(Path.of("/c/" + name + ".toml")) ? Optional.of(text) : Optional.empty(),
+                        Map.of(),
+                        ConfigurationKeys.ALL)
                 .load(List.of(name));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "filer", "notification", "replication", "security", "master", "volume", "shell", "credential", "admin"})
+    @ValueSource(
+            strings = {
+                "filer",
+                "notification",
+                "replication",
+                "security",
+                "master",
+                "volume",
+                "shell",
+                "credential",
+                "admin"
+            })
     void everySampleLoadsWithoutWarnings(String name) {
         assertThat(world.run("scaffold", "-config=" + name)).isEqualTo(ExitCode.OK);
         assertThat(world.out()).startsWith("# " + name + ".toml: ");
@@ -45,12 +57,16 @@ class ScaffoldTest {
         boolean isComplete = !uncommented.contains("\"\"\"");
         Configuration all = load(name, isComplete ? uncommented : world.out());
         assertThat(all.warnings()).as("with the commented-out settings enabled").isEmpty();
-        assertThat(all.keysInFiles()).as("samples must contain only supported keys").allMatch(ScaffoldTest::isRead);
+        assertThat(all.keysInFiles())
+                .as("samples must contain only supported keys")
+                .allMatch(ScaffoldTest::isRead);
     }
 
     private static boolean isRead(String key) {
-        return ConfigurationKeys.ALL.list().stream().anyMatch(known -> known.status() == KnownKey.Status.READ
-                && key.matches("(?i)" + known.pattern().replace(".", "\\.").replace("*", "[^.]+")));
+        return ConfigurationKeys.ALL.list().stream()
+                .anyMatch(known -> known.status() == KnownKey.Status.READ
+                        && key.matches(
+                                "(?i)" + known.pattern().replace(".", "\\.").replace("*", "[^.]+")));
     }
 
     @Test
@@ -65,12 +81,14 @@ class ScaffoldTest {
 
     @Test
     void incompleteLoginFailsStartup() throws Exception {
-        assertThat(ProviderLogin.all(load("security", ScaffoldCommand.sample("security")), file -> Optional.empty())).isEmpty();
+        assertThat(ProviderLogin.all(load("security", ScaffoldCommand.sample("security")), file -> Optional.empty()))
+                .isEmpty();
         String login = "[console.login.staff]\nissuer = \"https://id.example.com\"\n";
         assertThatThrownBy(() -> ProviderLogin.all(load("security", login), file -> Optional.empty()))
                 .hasMessageContaining("console.login.staff.client_id is missing");
         assertThat(ProviderLogin.all(load("security", login + "client_id = \"kelp\""), file -> Optional.empty()))
-                .extracting(ProviderLogin::title).containsExactly("staff");
+                .extracting(ProviderLogin::title)
+                .containsExactly("staff");
     }
 
     /** Falling back to another store would make the filer appear empty. */
@@ -80,7 +98,8 @@ class ScaffoldTest {
             assertThatThrownBy(() -> FilerKeys.database(load("filer", "[" + section + "]\nenabled = true")))
                     .hasMessageContainingAll(section + ".enabled", "[cassandra2]");
         }
-        assertThatThrownBy(() -> FilerKeys.database(load("filer", "[mongodb]\nenabled = true"))).hasMessageContaining("[postgres2]");
+        assertThatThrownBy(() -> FilerKeys.database(load("filer", "[mongodb]\nenabled = true")))
+                .hasMessageContaining("[postgres2]");
     }
 
     @Test
@@ -89,10 +108,13 @@ class ScaffoldTest {
         Configuration both = load("filer", "[cassandra2]\nenabled = true\n" + archive + "true");
         assertThat(FilerKeys.database(both)).contains("cassandra2");
         assertThat(FilerKeys.databasesForPaths(both)).isEqualTo(Map.of(EntryPath.parse("/archive"), "redis2.archive"));
-        assertThat(FilerKeys.databasesForPaths(load("filer", archive + "false"))).isEmpty();
-        assertThatThrownBy(() -> FilerKeys.database(load("filer", archive + "true"))).hasMessageContaining("[redis2.archive]");
+        assertThat(FilerKeys.databasesForPaths(load("filer", archive + "false")))
+                .isEmpty();
+        assertThatThrownBy(() -> FilerKeys.database(load("filer", archive + "true")))
+                .hasMessageContaining("[redis2.archive]");
         String below = "\n[redis2.old]\nlocation = \"/archive/old/\"\nenabled = true";
-        assertThatThrownBy(() -> FilerKeys.databasesForPaths(load("filer", archive + "true" + below))).hasMessageContaining("/archive/old");
+        assertThatThrownBy(() -> FilerKeys.databasesForPaths(load("filer", archive + "true" + below)))
+                .hasMessageContaining("/archive/old");
         Configuration wrong = load("filer", archive.replace("/archive/", "/archive") + "true");
         assertThatThrownBy(() -> FilerKeys.databasesForPaths(wrong)).hasMessageContaining("a trailing slash");
     }
@@ -100,11 +122,13 @@ class ScaffoldTest {
     @Test
     void writesFileButNeverOverwrites(@TempDir Path directory) throws Exception {
         Path place = directory.resolve("etc/kelp");
-        assertThat(world.run("scaffold", "-config=security", "-output=" + place)).isEqualTo(ExitCode.OK);
+        assertThat(world.run("scaffold", "-config=security", "-output=" + place))
+                .isEqualTo(ExitCode.OK);
         assertThat(place.resolve("security.toml")).content().isEqualTo(ScaffoldCommand.sample("security"));
         assertThat(world.err()).as("reports the output path").contains("wrote " + place.resolve("security.toml"));
         Files.writeString(place.resolve("security.toml"), "mine");
-        assertThat(world.run("scaffold", "-config=security", "-output=" + place)).isEqualTo(ExitCode.FAILED);
+        assertThat(world.run("scaffold", "-config=security", "-output=" + place))
+                .isEqualTo(ExitCode.FAILED);
         assertThat(place.resolve("security.toml")).content().isEqualTo("mine");
         assertThat(world.err()).contains("already exists");
     }

@@ -13,10 +13,10 @@ import dev.kelpfs.testkit.TestDirectory;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,7 +69,8 @@ class ClusterTtlIT {
     void fileExpiresAndThenItsVolume() throws Exception {
         String url = assign("collection=news&ttl=1m");
         String volumeId = url.substring(url.lastIndexOf('/') + 1, url.indexOf(','));
-        assertThat(send("PUT", url + "?ttl=1m&ts=1000000000", "a bulletin").statusCode()).isEqualTo(201);
+        assertThat(send("PUT", url + "?ttl=1m&ts=1000000000", "a bulletin").statusCode())
+                .isEqualTo(201);
         assertThat(send("GET", url, "").body()).isEqualTo("a bulletin");
 
         clockOffset.set(Duration.ofSeconds(59 + 3));
@@ -79,18 +80,29 @@ class ClusterTtlIT {
         assertThat(filesOf(volumeId)).as("the volume has not expired yet").isNotEmpty();
 
         clockOffset.set(Duration.ofMinutes(4));
-        Await.until("the volume's files are deleted", TIMEOUT, () -> filesOf(volumeId).isEmpty());
-        Await.until("the master has dropped the volume", TIMEOUT,
+        Await.until(
+                "the volume's files are deleted",
+                TIMEOUT,
+                () -> filesOf(volumeId).isEmpty());
+        Await.until(
+                "the master has dropped the volume",
+                TIMEOUT,
                 () -> master("/dir/lookup?volumeId=" + volumeId).statusCode() == 404);
         // On a slow machine, the master may have preallocated other volumes in the meantime.
-        Await.until("its slot is free", TIMEOUT,
+        Await.until(
+                "its slot is free",
+                TIMEOUT,
                 () -> master("/dir/status").body().contains("\"Max\":" + SLOTS + ",\"Free\":" + (SLOTS - volumes())));
         assertThat(send("GET", url, "").statusCode()).isEqualTo(404);
 
         String next = assign("collection=news&ttl=1m");
-        assertThat(next.substring(next.lastIndexOf('/'))).as("volume ids are never reused").doesNotStartWith("/" + volumeId + ",");
+        assertThat(next.substring(next.lastIndexOf('/')))
+                .as("volume ids are never reused")
+                .doesNotStartWith("/" + volumeId + ",");
         assertThat(send("PUT", next, "the next bulletin").statusCode()).isEqualTo(201);
-        assertThat(send("GET", next, "").body()).as("the file inherits its volume's TTL").isEqualTo("the next bulletin");
+        assertThat(send("GET", next, "").body())
+                .as("the file inherits its volume's TTL")
+                .isEqualTo("the next bulletin");
         clockOffset.set(Duration.ofMinutes(4).plusSeconds(65));
         assertThat(send("GET", next, "").statusCode()).isEqualTo(404);
     }
@@ -99,7 +111,8 @@ class ClusterTtlIT {
     void perFileTtlDoesNotAffectOtherFiles() throws Exception {
         String expiring = assign("");
         String permanent = expiring + "_1";
-        assertThat(send("PUT", expiring + "?ttl=1m", "for a minute").statusCode()).isEqualTo(201);
+        assertThat(send("PUT", expiring + "?ttl=1m", "for a minute").statusCode())
+                .isEqualTo(201);
         assertThat(send("PUT", permanent, "for good").statusCode()).isEqualTo(201);
         clockOffset.set(Duration.ofHours(1));
         assertThat(send("GET", expiring, "").statusCode()).isEqualTo(404);
@@ -115,14 +128,17 @@ class ClusterTtlIT {
     /** Waits for the volume server to register and returns the URL of a new file in a single-volume layout. */
     private String assign(String parameters) throws Exception {
         return Await.value("the master assigns a file", TIMEOUT, () -> {
-            Matcher found = ASSIGNED.matcher(master("/dir/assign?writableVolumeCount=1&count=2&" + parameters).body());
+            Matcher found = ASSIGNED.matcher(master("/dir/assign?writableVolumeCount=1&count=2&" + parameters)
+                    .body());
             return found.find() ? Optional.of("http://" + found.group(2) + "/" + found.group(1)) : Optional.empty();
         });
     }
 
     private List<String> filesOf(String volumeId) throws IOException {
         try (Stream<Path> files = Files.list(data)) {
-            return files.map(file -> file.getFileName().toString()).filter(name -> name.startsWith("news_" + volumeId + ".")).toList();
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.startsWith("news_" + volumeId + "."))
+                    .toList();
         }
     }
 
@@ -131,7 +147,10 @@ class ClusterTtlIT {
     }
 
     private HttpResponse<String> send(String method, String url, String body) throws Exception {
-        return client.send(HttpRequest.newBuilder(URI.create(url)).method(method,
-                body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
+        return client.send(
+                HttpRequest.newBuilder(URI.create(url))
+                        .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
+                        .build(),
+                BodyHandlers.ofString());
     }
 }

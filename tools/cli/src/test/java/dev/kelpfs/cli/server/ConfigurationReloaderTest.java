@@ -34,9 +34,10 @@ class ConfigurationReloaderTest {
     }
 
     private ServerConfiguration read(Set<String> roles) throws StartException {
-        FlagValues global = FlagValues.defaults(FlagTable.global(List.of(Flag.text("config_dir", "", "directory to search first"))));
-        Invocation invocation = new Invocation(
-                global, FlagValues.defaults(new VolumeCommand().flags()), List.of(), world.context());
+        FlagValues global = FlagValues.defaults(
+                FlagTable.global(List.of(Flag.text("config_dir", "", "directory to search first"))));
+        Invocation invocation =
+                new Invocation(global, FlagValues.defaults(new VolumeCommand().flags()), List.of(), world.context());
         return ServerConfiguration.read(invocation, List.of("volume"), roles);
     }
 
@@ -68,7 +69,9 @@ class ConfigurationReloaderTest {
             world.textFiles.clear();
             reload.run();
             assertThat(applied).isEmpty();
-            assertThat(reloaded).as("reload hooks run even if the settings are invalid").hasSize(8);
+            assertThat(reloaded)
+                    .as("reload hooks run even if the settings are invalid")
+                    .hasSize(8);
         }
     }
 
@@ -89,11 +92,15 @@ class ConfigurationReloaderTest {
         file("[https.volume]\ncert = \"v.crt\"\nkey = \"v.key\"\n");
         store(authority.issue("before"));
         ServerConfiguration configuration = read();
-        var identity = configuration.tls("volume").http().orElseThrow().identity().orElseThrow();
+        var identity =
+                configuration.tls("volume").http().orElseThrow().identity().orElseThrow();
         assertThat(identity).hasToString("CN=before");
         try (ConfigurationReloader reload = new ConfigurationReloader(configuration, "", Ticker.system())) {
             store(authority.issue("after"));
-            Await.until("the new certificate is served", Duration.ofSeconds(60), () -> identity.toString().equals("CN=after"));
+            Await.until(
+                    "the new certificate is served",
+                    Duration.ofSeconds(60),
+                    () -> identity.toString().equals("CN=after"));
             reload.run();
         }
     }
@@ -106,8 +113,12 @@ class ConfigurationReloaderTest {
     /** Regression test: the page had no sections for the filer and S3, so they served plaintext gRPC. */
     @Test
     void documentedConfigEncryptsEveryPort() throws Exception {
-        String page = Files.readString(Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/security.md"));
-        file(page.lines().filter(line -> line.matches(" {4}(\\[|\\w+ = ).*")).map(String::strip).collect(Collectors.joining("\n")));
+        String page = Files.readString(
+                Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/security.md"));
+        file(page.lines()
+                .filter(line -> line.matches(" {4}(\\[|\\w+ = ).*"))
+                .map(String::strip)
+                .collect(Collectors.joining("\n")));
         TestAuthority authority = TestAuthority.named("kelp test");
         world.textFiles.put("/etc/kelp/ca.crt", authority.certificate());
         for (String name : List.of("master", "volume", "filer", "s3", "client")) {
@@ -118,12 +129,21 @@ class ConfigurationReloaderTest {
         Set<String> roles = Set.of("master", "volume", "filer", "s3");
         ServerConfiguration configuration = read(roles);
         for (String role : roles) {
-            assertThat(configuration.tls(role).grpc()).as("gRPC port of %s", role).isPresent();
-            assertThat(configuration.tls(role).outgoingGrpc()).as("outgoing calls of %s", role).isPresent();
-            if (!role.equals("s3")) assertThat(configuration.tls(role).http()).as("HTTP port of %s", role).isPresent();
+            assertThat(configuration.tls(role).grpc())
+                    .as("gRPC port of %s", role)
+                    .isPresent();
+            assertThat(configuration.tls(role).outgoingGrpc())
+                    .as("outgoing calls of %s", role)
+                    .isPresent();
+            if (!role.equals("s3"))
+                assertThat(configuration.tls(role).http())
+                        .as("HTTP port of %s", role)
+                        .isPresent();
         }
         assertThat(configuration.tls().client().grpc()).as("tools").isPresent();
-        assertThat(read(Set.of("webdav")).tls("webdav").outgoingGrpc()).as("outgoing calls of webdav").isPresent();
+        assertThat(read(Set.of("webdav")).tls("webdav").outgoingGrpc())
+                .as("outgoing calls of webdav")
+                .isPresent();
     }
 
     @Test

@@ -47,7 +47,8 @@ class IndexKindTest {
     }
 
     private Invocation invocation(Command command, String... arguments) {
-        ParseResult read = new CommandLine(command.flags(), Map.of(), world.context().files()).read(List.of(arguments));
+        ParseResult read =
+                new CommandLine(command.flags(), Map.of(), world.context().files()).read(List.of(arguments));
         assertThat(read).isInstanceOf(ParseResult.Parsed.class);
         FlagValues global = FlagValues.defaults(FlagTable.global(List.of()));
         return new Invocation(global, ((ParseResult.Parsed) read).values(), List.of(), world.context());
@@ -58,7 +59,8 @@ class IndexKindTest {
     }
 
     private void startServer(String... arguments) throws StartException {
-        assertThat(new CombinedSettings(invocation(new ServerCommand(), arguments), configuration).volume()).isPresent();
+        assertThat(new CombinedSettings(invocation(new ServerCommand(), arguments), configuration).volume())
+                .isPresent();
     }
 
     @ParameterizedTest
@@ -66,9 +68,11 @@ class IndexKindTest {
     void acceptsOtherKindsWithWarning(String kind) throws StartException {
         startVolume("-dir=/a", "-index=" + kind);
         startServer("-dir=/a", "-volume.index=" + kind);
-        assertThat(log.list).extracting(ILoggingEvent::getFormattedMessage).containsExactly(
-                "-index=" + kind + ": indexes are kept in memory in this release",
-                "-volume.index=" + kind + ": indexes are kept in memory in this release");
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsExactly(
+                        "-index=" + kind + ": indexes are kept in memory in this release",
+                        "-volume.index=" + kind + ": indexes are kept in memory in this release");
         assertThat(log.list).extracting(ILoggingEvent::getLevel).containsOnly(Level.WARN);
     }
 
@@ -82,9 +86,11 @@ class IndexKindTest {
 
     @Test
     void rejectsUnknownKind() {
-        assertThatThrownBy(() -> startVolume("-dir=/a", "-index=tape")).isInstanceOf(StartException.class)
+        assertThatThrownBy(() -> startVolume("-dir=/a", "-index=tape"))
+                .isInstanceOf(StartException.class)
                 .hasMessage("-index must be one of memory, leveldb, leveldbMedium, leveldbLarge, got \"tape\"");
-        assertThatThrownBy(() -> startServer("-dir=/a", "-volume.index=")).isInstanceOf(StartException.class)
+        assertThatThrownBy(() -> startServer("-dir=/a", "-volume.index="))
+                .isInstanceOf(StartException.class)
                 .hasMessageContaining("-volume.index must be one of");
         assertThat(log.list).isEmpty();
     }

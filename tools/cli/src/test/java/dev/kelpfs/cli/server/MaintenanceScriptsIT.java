@@ -23,14 +23,26 @@ class MaintenanceScriptsIT {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
             cluster.startServer("v", "rack");
             SeaweedGrpc.newBlockingStub(cluster.channels().to(cluster.masterAddress()))
-                    .assign(AssignRequest.newBuilder().setCount(1).setCollection("old").build());
+                    .assign(AssignRequest.newBuilder()
+                            .setCount(1)
+                            .setCollection("old")
+                            .build());
             assertThat(cluster.shell("collection.list").out()).contains("old");
             Maintenance base = Maintenance.DEFAULT;
-            Maintenance settings = new Maintenance(base.garbageThreshold(), base.parallelVacuumsPerServer(),
-                    "\n  collection.delete -collection=old -apply\n", 17, base.repair(), base.encoding());
-            try (MaintenanceScripts scripts = MaintenanceScripts.start(cluster.masterServer(), settings, accelerated(cluster.environment()))) {
+            Maintenance settings = new Maintenance(
+                    base.garbageThreshold(),
+                    base.parallelVacuumsPerServer(),
+                    "\n  collection.delete -collection=old -apply\n",
+                    17,
+                    base.repair(),
+                    base.encoding());
+            try (MaintenanceScripts scripts =
+                    MaintenanceScripts.start(cluster.masterServer(), settings, accelerated(cluster.environment()))) {
                 assertThat(scripts).isNotNull();
-                Await.until("the collection is deleted", Await.MAX_TIMEOUT, () -> !cluster.shell("collection.list").out().contains("old"));
+                Await.until(
+                        "the collection is deleted",
+                        Await.MAX_TIMEOUT,
+                        () -> !cluster.shell("collection.list").out().contains("old"));
             }
         }
     }
@@ -48,7 +60,15 @@ class MaintenanceScriptsIT {
                 Ticker.system().sleep(time.dividedBy(10_000));
             }
         };
-        return new ServerEnvironment(base.clock(), ticker, base.random(), base.disk(), base.http(), base.rpc(), base.metrics(),
-                base.tls(), base.fatal());
+        return new ServerEnvironment(
+                base.clock(),
+                ticker,
+                base.random(),
+                base.disk(),
+                base.http(),
+                base.rpc(),
+                base.metrics(),
+                base.tls(),
+                base.fatal());
     }
 }

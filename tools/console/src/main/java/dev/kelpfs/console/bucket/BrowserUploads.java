@@ -1,9 +1,9 @@
 package dev.kelpfs.console.bucket;
 
 import dev.kelpfs.console.page.Page;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;
@@ -39,34 +39,59 @@ public final class BrowserUploads {
         String key = context.parameter("key");
         String upload = context.parameter("upload");
         if (bucket.isEmpty() || key.isEmpty()) throw new HttpException(400, "bucket and key are required");
-        if (!context.isChange() && !context.parameter("step").equals("parts")) throw new HttpException(405, "uploads require POST");
+        if (!context.isChange() && !context.parameter("step").equals("parts"))
+            throw new HttpException(405, "uploads require POST");
         return switch (context.parameter("step")) {
             case "whole" -> whole(context, bucket, key);
-            case "start" -> respond("upload", storage.call(s3 -> s3.createMultipartUpload(builder -> builder.bucket(bucket).key(key)
-                    .contentType(type(context)).overrideConfiguration(UserStorage.as(context.session())))).uploadId());
+            case "start" ->
+                respond(
+                        "upload",
+                        storage.call(s3 -> s3.createMultipartUpload(builder -> builder.bucket(bucket)
+                                        .key(key)
+                                        .contentType(type(context))
+                                        .overrideConfiguration(UserStorage.as(context.session()))))
+                                .uploadId());
             case "part" -> part(context, bucket, key, upload);
-            case "parts" -> respond("numbers", String.join(",", parts(context, bucket, key, upload).stream()
-                    .map(part -> part.partNumber() + "").toList()));
+            case "parts" ->
+                respond(
+                        "numbers",
+                        String.join(
+                                ",",
+                                parts(context, bucket, key, upload).stream()
+                                        .map(part -> part.partNumber() + "")
+                                        .toList()));
             case "end" -> end(context, bucket, key, upload);
-            default -> throw new HttpException(400, "step must be whole, start, part, parts or end, got \"" + context.parameter("step")
-                    + "\"");
+            default ->
+                throw new HttpException(
+                        400,
+                        "step must be whole, start, part, parts or end, got \"" + context.parameter("step") + "\"");
         };
     }
 
     private Response whole(PageContext context, String bucket, String key) {
         context.audit("object " + key + " uploaded to bucket " + bucket);
         RequestBody body = body(context.request());
-        storage.call(s3 -> s3.putObject(builder -> builder.bucket(bucket).key(key).contentType(type(context))
-                .overrideConfiguration(UserStorage.as(context.session())), body));
+        storage.call(s3 -> s3.putObject(
+                builder -> builder.bucket(bucket)
+                        .key(key)
+                        .contentType(type(context))
+                        .overrideConfiguration(UserStorage.as(context.session())),
+                body));
         return respond("result", "done");
     }
 
     private Response part(PageContext context, String bucket, String key, String upload) {
         String number = context.parameter("number");
-        if (!number.matches("[1-9][0-9]{0,4}")) throw new HttpException(400, "number must be a part number starting at 1, got \"" + number + "\"");
+        if (!number.matches("[1-9][0-9]{0,4}"))
+            throw new HttpException(400, "number must be a part number starting at 1, got \"" + number + "\"");
         RequestBody body = body(context.request());
-        storage.call(s3 -> s3.uploadPart(builder -> builder.bucket(bucket).key(key).uploadId(upload).partNumber(Integer.valueOf(number))
-                .overrideConfiguration(UserStorage.as(context.session())), body));
+        storage.call(s3 -> s3.uploadPart(
+                builder -> builder.bucket(bucket)
+                        .key(key)
+                        .uploadId(upload)
+                        .partNumber(Integer.valueOf(number))
+                        .overrideConfiguration(UserStorage.as(context.session())),
+                body));
         return respond("result", "done");
     }
 
@@ -80,8 +105,12 @@ public final class BrowserUploads {
     private List<Part> parts(PageContext context, String bucket, String key, String upload) {
         return storage.call(s3 -> {
             List<Part> all = new ArrayList<>();
-            s3.listPartsPaginator(builder -> builder.bucket(bucket).key(key).uploadId(upload)
-                    .overrideConfiguration(UserStorage.as(context.session()))).parts().forEach(all::add);
+            s3.listPartsPaginator(builder -> builder.bucket(bucket)
+                            .key(key)
+                            .uploadId(upload)
+                            .overrideConfiguration(UserStorage.as(context.session())))
+                    .parts()
+                    .forEach(all::add);
             return all;
         });
     }
@@ -89,13 +118,23 @@ public final class BrowserUploads {
     private Response end(PageContext context, String bucket, String key, String upload) {
         context.audit("object " + key + " uploaded to bucket " + bucket);
         List<CompletedPart> all = parts(context, bucket, key, upload).stream()
-                .map(part -> CompletedPart.builder().partNumber(part.partNumber()).eTag(part.eTag()).build()).toList();
+                .map(part -> CompletedPart.builder()
+                        .partNumber(part.partNumber())
+                        .eTag(part.eTag())
+                        .build())
+                .toList();
         String expected = context.parameter("number");
         if (!expected.equals(all.size() + "")) {
-            throw new HttpException(409, "the upload has " + all.size() + " parts, expected " + expected + "; upload the missing parts again");
+            throw new HttpException(
+                    409,
+                    "the upload has " + all.size() + " parts, expected " + expected
+                            + "; upload the missing parts again");
         }
-        storage.call(s3 -> s3.completeMultipartUpload(builder -> builder.bucket(bucket).key(key).uploadId(upload)
-                .multipartUpload(parts -> parts.parts(all)).overrideConfiguration(UserStorage.as(context.session()))));
+        storage.call(s3 -> s3.completeMultipartUpload(builder -> builder.bucket(bucket)
+                .key(key)
+                .uploadId(upload)
+                .multipartUpload(parts -> parts.parts(all))
+                .overrideConfiguration(UserStorage.as(context.session()))));
         return respond("result", "done");
     }
 
@@ -105,9 +144,15 @@ public final class BrowserUploads {
         String key = PageLinks.key(context.required("key"));
         String version = context.required("version");
         context.audit("object " + key + " in bucket " + bucket + " restored to version " + version);
-        storage.call(s3 -> s3.copyObject(builder -> builder.sourceBucket(bucket).sourceKey(key).sourceVersionId(version)
-                .destinationBucket(bucket).destinationKey(key).overrideConfiguration(UserStorage.as(context.session()))));
-        return context.done("Version restored. It is now the current version.", PageLinks.to("object", "bucket", bucket, "key", key));
+        storage.call(s3 -> s3.copyObject(builder -> builder.sourceBucket(bucket)
+                .sourceKey(key)
+                .sourceVersionId(version)
+                .destinationBucket(bucket)
+                .destinationKey(key)
+                .overrideConfiguration(UserStorage.as(context.session()))));
+        return context.done(
+                "Version restored. It is now the current version.",
+                PageLinks.to("object", "bucket", bucket, "key", key));
     }
 
     private static String type(PageContext context) {
@@ -115,6 +160,7 @@ public final class BrowserUploads {
     }
 
     private static Response respond(String name, String value) {
-        return PageLayout.withSecurityHeaders(Response.json(200, new JsonObject().put(name, value).toString()));
+        return PageLayout.withSecurityHeaders(
+                Response.json(200, new JsonObject().put(name, value).toString()));
     }
 }

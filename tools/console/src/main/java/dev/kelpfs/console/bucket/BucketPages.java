@@ -4,8 +4,8 @@ import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.wire.filer.Entry;
@@ -55,41 +55,65 @@ public final class BucketPages {
     }
 
     public List<Page> all() {
-        return List.of(Page.of("buckets", "Buckets", this::list), Page.of("bucket-create", "", this::create),
+        return List.of(
+                Page.of("buckets", "Buckets", this::list),
+                Page.of("bucket-create", "", this::create),
                 Page.of("bucket-delete", "", this::delete));
     }
 
     private Response list(PageContext context) throws IOException {
         String from = context.parameter("from");
         ListBucketsResponse page = storage.call(s3 -> s3.listBuckets(some -> some.maxBuckets(PAGE_SIZE)
-                .continuationToken(from.isEmpty() ? null : from).overrideConfiguration(UserStorage.as(context.session()))));
+                .continuationToken(from.isEmpty() ? null : from)
+                .overrideConfiguration(UserStorage.as(context.session()))));
         String next = Optional.ofNullable(page.continuationToken()).orElse("");
         List<Html> rows = new ArrayList<>();
-        Map<String, Entry> entries = page.buckets().isEmpty() ? Map.of()
-                : stats.entries(page.buckets().getFirst().name(), page.buckets().getLast().name());
-        for (Bucket bucket : page.buckets()) rows.add(row(context, bucket, entries.getOrDefault(bucket.name(), Entry.getDefaultInstance())));
+        Map<String, Entry> entries = page.buckets().isEmpty()
+                ? Map.of()
+                : stats.entries(
+                        page.buckets().getFirst().name(),
+                        page.buckets().getLast().name());
+        for (Bucket bucket : page.buckets())
+            rows.add(row(context, bucket, entries.getOrDefault(bucket.name(), Entry.getDefaultInstance())));
         boolean mayCreate = context.session().mayAnywhere("s3:CreateBucket");
-        return context.show("Buckets", "s3.bucket.list", Html.of("{}{}{}", Html.of("""
+        return context.show(
+                "Buckets",
+                "s3.bucket.list",
+                Html.of(
+                        "{}{}{}",
+                        Html.of("""
                 <form method="post" action="bucket-create" class="line">
                 <input name="name" required minlength="3" maxlength="63" pattern="[a-z0-9][a-z0-9.\\-]+[a-z0-9]" placeholder="Bucket name"
                  aria-label="Bucket name" title="3 to 63 lowercase letters, numbers, periods and hyphens" spellcheck="false">
                 <label class="check"><input type="checkbox" name="versions" value="on"> Enable versioning</label>
                 <button class="main">Create bucket</button>
                 </form>
-                """).when(mayCreate), Table.of("Buckets", List.of("Name", "#Size", "Quota", "Created", "-Delete"), rows,
-                        mayCreate ? "No buckets yet. Create one above." : "You do not have access to any buckets."),
-                Table.more(PageLinks.to("buckets", "from", next), "Next page").when(!next.isEmpty())));
+                """).when(mayCreate),
+                        Table.of(
+                                "Buckets",
+                                List.of("Name", "#Size", "Quota", "Created", "-Delete"),
+                                rows,
+                                mayCreate
+                                        ? "No buckets yet. Create one above."
+                                        : "You do not have access to any buckets."),
+                        Table.more(PageLinks.to("buckets", "from", next), "Next page")
+                                .when(!next.isEmpty())));
     }
 
     private Html row(PageContext context, Bucket bucket, Entry entry) {
         OptionalLong bytes = stats.bytes(bucket.name());
         OptionalLong quota = entry.getQuota() > 0 ? OptionalLong.of(entry.getQuota()) : OptionalLong.empty();
-        return Html.of("""
+        return Html.of(
+                """
                 <tr><th scope="row"><a href="{}">{}</a><td class="number">{}<td>{}<td>{}<td>{}""",
-                PageLinks.to("objects", "bucket", bucket.name()), bucket.name(),
-                bytes.isPresent() ? Amounts.size(bytes.getAsLong()) : "–", quota(bytes, quota), Amounts.time(bucket.creationDate()),
+                PageLinks.to("objects", "bucket", bucket.name()),
+                bucket.name(),
+                bytes.isPresent() ? Amounts.size(bytes.getAsLong()) : "–",
+                quota(bytes, quota),
+                Amounts.time(bucket.creationDate()),
                 permissions.may(context, "s3:DeleteBucket", bucket.name(), "", () -> Optional.of(entry))
-                        ? deleteForm(bucket.name(), bytes) : Html.NONE);
+                        ? deleteForm(bucket.name(), bytes)
+                        : Html.NONE);
     }
 
     private static Html deleteForm(String bucket, OptionalLong bytes) {
@@ -106,27 +130,38 @@ public final class BucketPages {
     private static Html quota(OptionalLong bytes, OptionalLong quota) {
         if (quota.isEmpty()) return Html.of("<span class=\"quiet\">None</span>");
         long used = bytes.orElse(0);
-        return Html.of("<meter min=\"0\" max=\"{}\" high=\"{}\" value=\"{}\" aria-label=\"{} of {} used\"></meter> {}", quota.getAsLong(),
-                quota.getAsLong() / 10 * 9, used, Amounts.bytes(used), Amounts.bytes(quota.getAsLong()), Amounts.size(quota.getAsLong()));
+        return Html.of(
+                "<meter min=\"0\" max=\"{}\" high=\"{}\" value=\"{}\" aria-label=\"{} of {} used\"></meter> {}",
+                quota.getAsLong(),
+                quota.getAsLong() / 10 * 9,
+                used,
+                Amounts.bytes(used),
+                Amounts.bytes(quota.getAsLong()),
+                Amounts.size(quota.getAsLong()));
     }
 
     private Response create(PageContext context) throws IOException {
         String name = context.required("name");
         context.audit("bucket " + name + " created");
-        storage.call(s3 -> s3.createBucket(bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(context.session()))));
+        storage.call(s3 -> s3.createBucket(
+                bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(context.session()))));
         if (context.field("versions").equals("on")) {
-            storage.call(s3 -> s3.putBucketVersioning(bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(context.session()))
+            storage.call(s3 -> s3.putBucketVersioning(bucket -> bucket.bucket(name)
+                    .overrideConfiguration(UserStorage.as(context.session()))
                     .versioningConfiguration(versions -> versions.status(BucketVersioningStatus.ENABLED))));
         }
-        return context.done("Bucket " + name + " created. Drag and drop files or folders here to upload them.",
+        return context.done(
+                "Bucket " + name + " created. Drag and drop files or folders here to upload them.",
                 PageLinks.to("objects", "bucket", name));
     }
 
     private boolean hasObjectLock(PageContext context, String bucket) {
         return storage.call(s3 -> {
             try {
-                return s3.getObjectLockConfiguration(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session())))
-                        .objectLockConfiguration() != null;
+                return s3.getObjectLockConfiguration(of ->
+                                        of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session())))
+                                .objectLockConfiguration()
+                        != null;
             } catch (S3Exception none) {
                 if (none.statusCode() == NOT_FOUND && !(none instanceof NoSuchBucketException)) return false;
                 throw none;
@@ -136,7 +171,9 @@ public final class BucketPages {
 
     private Response delete(PageContext context) throws IOException {
         String name = context.required("name");
-        if (!context.required("typed").equals(name)) throw new HttpException(400, "the confirmation does not match the bucket name " + name + "; nothing was deleted");
+        if (!context.required("typed").equals(name))
+            throw new HttpException(
+                    400, "the confirmation does not match the bucket name " + name + "; nothing was deleted");
         context.audit("bucket " + name + " deleted");
         try {
             deleteEmpty(context, name);
@@ -152,6 +189,7 @@ public final class BucketPages {
     }
 
     private void deleteEmpty(PageContext context, String name) {
-        storage.call(s3 -> s3.deleteBucket(bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(context.session()))));
+        storage.call(s3 -> s3.deleteBucket(
+                bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(context.session()))));
     }
 }

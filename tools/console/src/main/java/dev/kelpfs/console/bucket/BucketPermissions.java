@@ -35,7 +35,8 @@ public record BucketPermissions(FileTree files) {
      * @param key the object key; empty for the bucket itself
      */
     public boolean may(PageContext context, String action, String bucket, String key) {
-        return may(context, action, bucket, key, () -> files.find(files.buckets().child(bucket)));
+        return may(
+                context, action, bucket, key, () -> files.find(files.buckets().child(bucket)));
     }
 
     /**
@@ -45,8 +46,11 @@ public record BucketPermissions(FileTree files) {
      */
     boolean may(PageContext context, String action, String bucket, String key, Finder finder) {
         Identity identity = context.session().identity();
-        PolicyRequest request = new PolicyRequest(List.of(identity.principal().arn(), identity.account().id()), action,
-                "arn:aws:s3:::" + bucket + (key.isEmpty() ? "" : "/" + key), context::conditionKey);
+        PolicyRequest request = new PolicyRequest(
+                List.of(identity.principal().arn(), identity.account().id()),
+                action,
+                "arn:aws:s3:::" + bucket + (key.isEmpty() ? "" : "/" + key),
+                context::conditionKey);
         Decision own = identity.decide(request);
         if (own != Decision.NONE) return own == Decision.ALLOW;
         if (identity.isAllowed(S3Operation.kindOf(action).orElse(ActionKind.ADMIN), bucket, key)) return true;
@@ -60,18 +64,22 @@ public record BucketPermissions(FileTree files) {
 
     /** Returns the bucket's owner, or an empty string if it has none. */
     String owner(String bucket) throws IOException {
-        return files.find(files.buckets().child(bucket)).map(entry -> entry.getExtendedOrDefault(BucketHandlers.CREATOR, ByteString.EMPTY)
-                .toStringUtf8()).orElse("");
+        return files.find(files.buckets().child(bucket))
+                .map(entry -> entry.getExtendedOrDefault(BucketHandlers.CREATOR, ByteString.EMPTY)
+                        .toStringUtf8())
+                .orElse("");
     }
 
     /** Users with no explicit permissions have full access to the buckets assigned to them. */
     private static boolean isOwner(Identity identity, Entry bucket) {
-        return identity.grants().isEmpty() && identity.policies().isEmpty()
+        return identity.grants().isEmpty()
+                && identity.policies().isEmpty()
                 && identity.account().id().equals(ObjectAttributes.owner(bucket));
     }
 
     private static boolean isAllowedBy(Entry bucket, PolicyRequest request) {
         ByteString document = bucket.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY);
-        return !document.isEmpty() && Policy.stored(document.toStringUtf8(), problem -> { }).decide(request) == Decision.ALLOW;
+        return !document.isEmpty()
+                && Policy.stored(document.toStringUtf8(), problem -> {}).decide(request) == Decision.ALLOW;
     }
 }

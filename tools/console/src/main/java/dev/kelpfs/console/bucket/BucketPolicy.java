@@ -10,7 +10,9 @@ public final class BucketPolicy {
     /** Returns the policy document, or an empty string if there is none or the user may not read it. */
     public static String of(UserStorage storage, LoginSession session, String bucket) {
         try {
-            return storage.call(s3 -> s3.getBucketPolicy(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))).policy();
+            return storage.call(s3 ->
+                            s3.getBucketPolicy(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
+                    .policy();
         } catch (HttpException none) {
             return "";
         }

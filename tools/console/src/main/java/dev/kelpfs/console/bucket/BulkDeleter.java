@@ -44,9 +44,13 @@ final class BulkDeleter {
     /** Deletes all objects with the given prefix. In a versioned bucket, this creates delete markers. */
     void deletePrefix(String bucket, String prefix) {
         while (true) {
-            List<ObjectIdentifier> found = storage.call(s3 -> s3.listObjectsV2(
-                    builder -> builder.bucket(bucket).prefix(prefix).overrideConfiguration(UserStorage.as(session)))).contents().stream()
-                    .map(each -> ObjectIdentifier.builder().key(each.key()).build()).toList();
+            List<ObjectIdentifier> found = storage
+                    .call(s3 -> s3.listObjectsV2(builder ->
+                            builder.bucket(bucket).prefix(prefix).overrideConfiguration(UserStorage.as(session))))
+                    .contents()
+                    .stream()
+                    .map(each -> ObjectIdentifier.builder().key(each.key()).build())
+                    .toList();
             if (found.isEmpty()) return;
             requireProgress(found.getFirst());
             delete(bucket, found);
@@ -57,8 +61,8 @@ final class BulkDeleter {
     private void requireProgress(ObjectIdentifier object) {
         attempts = first.filter(object::equals).isPresent() ? attempts + 1 : 1;
         first = Optional.of(object);
-        if (attempts > MAX_ATTEMPTS) throw new HttpException(409,
-                object.key() + " still exists after " + MAX_ATTEMPTS + " delete attempts");
+        if (attempts > MAX_ATTEMPTS)
+            throw new HttpException(409, object.key() + " still exists after " + MAX_ATTEMPTS + " delete attempts");
     }
 
     /**
@@ -68,7 +72,8 @@ final class BulkDeleter {
      */
     void delete(String bucket, List<ObjectIdentifier> objects) {
         DeleteObjectsResponse done = storage.call(s3 -> s3.deleteObjects(builder -> builder.bucket(bucket)
-                .overrideConfiguration(UserStorage.as(session)).delete(all -> all.objects(objects).quiet(true))));
+                .overrideConfiguration(UserStorage.as(session))
+                .delete(all -> all.objects(objects).quiet(true))));
         if (done.errors().isEmpty()) return;
         var first = done.errors().getFirst();
         throw new HttpException(409, "cannot delete " + first.key() + ": " + first.message());

@@ -4,8 +4,8 @@ import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -34,7 +34,8 @@ final class ExpiryRules {
     private List<LifecycleRule> rules(LoginSession session, String bucket) {
         try {
             return storage.call(s3 -> s3.getBucketLifecycleConfiguration(
-                    of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))).rules();
+                            of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
+                    .rules();
         } catch (HttpException none) {
             if (none.status() == 404) return List.of();
             throw none;
@@ -49,27 +50,42 @@ final class ExpiryRules {
     Html of(PageContext context, String bucket, boolean mayChange) {
         List<Html> rows = new ArrayList<>();
         for (LifecycleRule rule : rules(context.session(), bucket)) {
-            rows.add(Html.of("""
+            rows.add(Html.of(
+                    """
                     <tr><th scope="row">{}<td>{}<td>{}""",
-                    prefix(rule).isEmpty() ? "All objects" : prefix(rule), rule.expiration() != null && rule.expiration().days() != null
-                            ? "Expire after " + Amounts.count(rule.expiration().days(), "day") : "Other", Html.of("""
+                    prefix(rule).isEmpty() ? "All objects" : prefix(rule),
+                    rule.expiration() != null && rule.expiration().days() != null
+                            ? "Expire after " + Amounts.count(rule.expiration().days(), "day")
+                            : "Other",
+                    Html.of("""
                             <form method="post" action="bucket-expiry"><input type="hidden" name="bucket" value="{}">
                             <button name="remove" value="{}" class="danger">Remove</button></form>""", bucket, rule.id()).when(mayChange)));
         }
         String prefix = context.parameter("prefix");
         String days = context.parameter("days");
-        return Html.of("""
+        return Html.of(
+                """
                 <section id="expiry"><h2>Lifecycle rules</h2>{}{}</section>
-                """, Table.of("Lifecycle rules", List.of("Prefix", "Action", "-Remove"), rows, "No lifecycle rules."), Html.of("""
+                """,
+                Table.of("Lifecycle rules", List.of("Prefix", "Action", "-Remove"), rows, "No lifecycle rules."),
+                Html.of(
+                                """
                 <form method="get" action="bucket#expiry" class="line"><input type="hidden" name="name" value="{}">
                 <label>Prefix <input name="prefix" value="{}" spellcheck="false"></label>
                 <label>Expire after <input name="days" type="number" min="1" max="36500" value="{}" required> days</label>
                 <button>Preview rule</button></form>{}
-                """, bucket, prefix, days, days.isEmpty() ? Html.NONE : preview(context, bucket, prefix, days(days))).when(mayChange));
+                """,
+                                bucket,
+                                prefix,
+                                days,
+                                days.isEmpty() ? Html.NONE : preview(context, bucket, prefix, days(days)))
+                        .when(mayChange));
     }
 
     private static String prefix(LifecycleRule rule) {
-        return rule.filter() == null || rule.filter().prefix() == null ? "" : rule.filter().prefix();
+        return rule.filter() == null || rule.filter().prefix() == null
+                ? ""
+                : rule.filter().prefix();
     }
 
     private static int days(String text) {
@@ -85,7 +101,9 @@ final class ExpiryRules {
         int pages = 0;
         do {
             String token = next;
-            ListObjectsV2Response page = storage.call(s3 -> s3.listObjectsV2(of -> of.bucket(bucket).prefix(prefix).continuationToken(token)
+            ListObjectsV2Response page = storage.call(s3 -> s3.listObjectsV2(of -> of.bucket(bucket)
+                    .prefix(prefix)
+                    .continuationToken(token)
                     .overrideConfiguration(UserStorage.as(context.session()))));
             for (S3Object object : page.contents()) {
                 if (!object.lastModified().isBefore(before)) continue;
@@ -95,11 +113,17 @@ final class ExpiryRules {
             next = page.nextContinuationToken();
             pages++;
         } while (next != null && pages < MAX_PAGES);
-        return Html.of("""
+        return Html.of(
+                """
                 <form method="post" action="bucket-expiry" class="line"><input type="hidden" name="bucket" value="{}">
                 <input type="hidden" name="prefix" value="{}"><input type="hidden" name="days" value="{}">
                 <p>This rule would expire <strong>{}</strong> ({}) today{}.</p><button class="danger">Create rule</button></form>
-                """, bucket, prefix, days, Amounts.count(objects, "object"), Amounts.bytes(bytes),
+                """,
+                bucket,
+                prefix,
+                days,
+                Amounts.count(objects, "object"),
+                Amounts.bytes(bytes),
                 next == null ? "" : ", based on the first " + Amounts.grouped(1000L * MAX_PAGES) + " objects");
     }
 
@@ -111,19 +135,28 @@ final class ExpiryRules {
         if (removed.isEmpty()) {
             int days = days(context.required("days"));
             String prefix = context.field("prefix");
-            context.audit("lifecycle rule added to bucket " + bucket + ": expire objects with prefix \"" + prefix + "\" after " + days + " days");
-            rules.add(LifecycleRule.builder().id("after-" + days + "-days-" + Integer.toHexString(prefix.hashCode()))
-                    .status(ExpirationStatus.ENABLED).filter(filter -> filter.prefix(prefix)).expiration(end -> end.days(days)).build());
+            context.audit("lifecycle rule added to bucket " + bucket + ": expire objects with prefix \"" + prefix
+                    + "\" after " + days + " days");
+            rules.add(LifecycleRule.builder()
+                    .id("after-" + days + "-days-" + Integer.toHexString(prefix.hashCode()))
+                    .status(ExpirationStatus.ENABLED)
+                    .filter(filter -> filter.prefix(prefix))
+                    .expiration(end -> end.days(days))
+                    .build());
         } else {
             context.audit("lifecycle rule " + removed + " removed from bucket " + bucket);
             rules.removeIf(rule -> rule.id().equals(removed));
         }
         if (rules.isEmpty()) {
-            storage.call(s3 -> s3.deleteBucketLifecycle(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))));
+            storage.call(s3 -> s3.deleteBucketLifecycle(
+                    of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))));
         } else {
             storage.call(s3 -> s3.putBucketLifecycleConfiguration(of -> of.bucket(bucket)
-                    .overrideConfiguration(UserStorage.as(context.session())).lifecycleConfiguration(all -> all.rules(rules))));
+                    .overrideConfiguration(UserStorage.as(context.session()))
+                    .lifecycleConfiguration(all -> all.rules(rules))));
         }
-        return context.done(removed.isEmpty() ? "Lifecycle rule created." : "Lifecycle rule removed.", PageLinks.to("bucket", "name", bucket));
+        return context.done(
+                removed.isEmpty() ? "Lifecycle rule created." : "Lifecycle rule removed.",
+                PageLinks.to("bucket", "name", bucket));
     }
 }

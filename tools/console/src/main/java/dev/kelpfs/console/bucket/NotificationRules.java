@@ -2,8 +2,8 @@ package dev.kelpfs.console.bucket;
 
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.notification.DeliveryStatus;
@@ -20,8 +20,12 @@ import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 final class NotificationRules {
     private static final int MAX_TARGETS = 200;
     private static final Map<String, List<String>> EVENTS = Map.of(
-            "all", List.of("s3:ObjectCreated:*", "s3:ObjectRemoved:*", "s3:LifecycleExpiration:*"),
-            "created", List.of("s3:ObjectCreated:*"), "removed", List.of("s3:ObjectRemoved:*", "s3:LifecycleExpiration:*"));
+            "all",
+            List.of("s3:ObjectCreated:*", "s3:ObjectRemoved:*", "s3:LifecycleExpiration:*"),
+            "created",
+            List.of("s3:ObjectCreated:*"),
+            "removed",
+            List.of("s3:ObjectRemoved:*", "s3:LifecycleExpiration:*"));
 
     private final UserStorage storage;
     private final FileTree files;
@@ -49,35 +53,56 @@ final class NotificationRules {
     Html of(PageContext context, String bucket, boolean mayChange) throws IOException {
         List<Html> rows = new ArrayList<>();
         for (QueueConfiguration rule : rules(context, bucket).queueConfigurations()) {
-            rows.add(Html.of("<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}", rule.queueArn(), String.join(", ", rule.eventsAsStrings()),
-                    filter(rule), Html.of("""
+            rows.add(Html.of(
+                    "<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}",
+                    rule.queueArn(),
+                    String.join(", ", rule.eventsAsStrings()),
+                    filter(rule),
+                    Html.of("""
                             <form method="post" action="bucket-events"><input type="hidden" name="bucket" value="{}">
                             <button name="remove" value="{}" class="danger">Remove</button></form>""", bucket, rule.id()).when(mayChange)));
         }
-        return Html.of("<section><h2>Event notifications</h2>{}{}</section>",
-                Table.of("Event notifications", List.of("Destination", "Event types", "Filters", "-Remove"), rows, "No event notifications."),
+        return Html.of(
+                "<section><h2>Event notifications</h2>{}{}</section>",
+                Table.of(
+                        "Event notifications",
+                        List.of("Destination", "Event types", "Filters", "-Remove"),
+                        rows,
+                        "No event notifications."),
                 mayChange ? form(bucket) : Html.NONE);
     }
 
     private static String filter(QueueConfiguration rule) {
-        List<FilterRule> rules = rule.filter() == null || rule.filter().key() == null ? List.of() : rule.filter().key().filterRules();
-        return rules.isEmpty() ? "None" : rules.stream().map(each -> each.nameAsString() + " " + each.value())
-                .collect(Collectors.joining(", "));
+        List<FilterRule> rules = rule.filter() == null || rule.filter().key() == null
+                ? List.of()
+                : rule.filter().key().filterRules();
+        return rules.isEmpty()
+                ? "None"
+                : rules.stream()
+                        .map(each -> each.nameAsString() + " " + each.value())
+                        .collect(Collectors.joining(", "));
     }
 
     private Html form(String bucket) throws IOException {
-        List<DeliveryStatus> targets = DeliveryStatus.all(files, MAX_TARGETS).stream().filter(each -> !each.kind().isEmpty()).toList();
+        List<DeliveryStatus> targets = DeliveryStatus.all(files, MAX_TARGETS).stream()
+                .filter(each -> !each.kind().isEmpty())
+                .toList();
         if (targets.isEmpty()) {
-            return Html.of("<p class=\"quiet\">Configure a destination first in <code>weed shell</code>: <code>s3.events" + " -name=hook -endpoint=https://example.com/hook</code></p>");
+            return Html.of(
+                    "<p class=\"quiet\">Configure a destination first in <code>weed shell</code>: <code>s3.events"
+                            + " -name=hook -endpoint=https://example.com/hook</code></p>");
         }
-        return Html.of("""
+        return Html.of(
+                """
                 <form method="post" action="bucket-events" class="line"><input type="hidden" name="bucket" value="{}">
                 <label>Destination <select name="target">{}</select></label>
                 <label>Event types <select name="events"><option value="all">Object created or removed<option
                 value="created">Object created<option
                 value="removed">Object removed</select></label>
                 <label>Prefix <input name="prefix" spellcheck="false"></label><button>Add notification</button></form>
-                """, bucket, Html.join(targets.stream().map(each -> Html.of("<option value=\"{}\">{}", arn(each), each.target()))));
+                """,
+                bucket,
+                Html.join(targets.stream().map(each -> Html.of("<option value=\"{}\">{}", arn(each), each.target()))));
     }
 
     private static String arn(DeliveryStatus target) {
@@ -94,19 +119,25 @@ final class NotificationRules {
             String target = context.required("target");
             String prefix = context.field("prefix");
             List<String> events = EVENTS.getOrDefault(context.field("events"), EVENTS.get("all"));
-            context.audit("event notification added to bucket " + bucket + ": destination " + target + ", events " + String.join(", ", events) + (prefix.isEmpty() ? "" : ", prefix " + prefix));
-            QueueConfiguration.Builder rule = QueueConfiguration.builder().queueArn(target).eventsWithStrings(events);
-            if (!prefix.isEmpty()) rule.filter(all -> all.key(key -> key.filterRules(
-                    FilterRule.builder().name("prefix").value(prefix).build())));
+            context.audit("event notification added to bucket " + bucket + ": destination " + target + ", events "
+                    + String.join(", ", events) + (prefix.isEmpty() ? "" : ", prefix " + prefix));
+            QueueConfiguration.Builder rule =
+                    QueueConfiguration.builder().queueArn(target).eventsWithStrings(events);
+            if (!prefix.isEmpty())
+                rule.filter(all -> all.key(key -> key.filterRules(
+                        FilterRule.builder().name("prefix").value(prefix).build())));
             rules.add(rule.build());
         } else {
             context.audit("event notification " + removed + " removed from bucket " + bucket);
             rules.removeIf(rule -> removed.equals(rule.id()));
         }
         storage.call(s3 -> s3.putBucketNotificationConfiguration(of -> of.bucket(bucket)
-                .overrideConfiguration(UserStorage.as(context.session())).notificationConfiguration(all -> all.queueConfigurations(rules)
+                .overrideConfiguration(UserStorage.as(context.session()))
+                .notificationConfiguration(all -> all.queueConfigurations(rules)
                         .topicConfigurations(current.topicConfigurations())
                         .lambdaFunctionConfigurations(current.lambdaFunctionConfigurations()))));
-        return context.done(removed.isEmpty() ? "Event notification added." : "Event notification removed.", PageLinks.to("bucket", "name", bucket));
+        return context.done(
+                removed.isEmpty() ? "Event notification added." : "Event notification removed.",
+                PageLinks.to("bucket", "name", bucket));
     }
 }

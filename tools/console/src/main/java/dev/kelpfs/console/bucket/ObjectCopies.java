@@ -1,8 +1,8 @@
 package dev.kelpfs.console.bucket;
 
 import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -22,13 +22,18 @@ final class ObjectCopies {
     /** Renders the form, or nothing if the user lacks write permission at the object's location. */
     Html of(PageContext context, String bucket, String key) {
         if (!permissions.may(context, "s3:PutObject", bucket, key)) return Html.NONE;
-        return Html.of("""
+        return Html.of(
+                """
                 <section><h2>Copy or move</h2><form method="post" action="object-copy" class="line">
                 <input type="hidden" name="bucket" value="{}"><input type="hidden" name="key" value="{}">
                 <input name="to" required placeholder="bucket/folder/ or bucket/folder/name" aria-label="Destination" spellcheck="false">
                 <button name="do" value="copy">Copy</button>{}</form></section>
-                """, bucket, PageLinks.field(key), permissions.may(context, "s3:DeleteObject", bucket, key)
-                        ? Html.of("<button name=\"do\" value=\"move\">Move</button>") : Html.NONE);
+                """,
+                bucket,
+                PageLinks.field(key),
+                permissions.may(context, "s3:DeleteObject", bucket, key)
+                        ? Html.of("<button name=\"do\" value=\"move\">Move</button>")
+                        : Html.NONE);
     }
 
     /**
@@ -49,24 +54,37 @@ final class ObjectCopies {
         String key = PageLinks.key(context.required("key"));
         String to = context.required("to");
         int slash = to.indexOf('/');
-        if (slash < 1) throw new HttpException(400, "the destination must have the form bucket/key, e.g. " + bucket + "/folder/; got " + to);
+        if (slash < 1)
+            throw new HttpException(
+                    400, "the destination must have the form bucket/key, e.g. " + bucket + "/folder/; got " + to);
         String toBucket = to.substring(0, slash);
         String toKey = to.substring(slash + 1) + (to.endsWith("/") ? ObjectList.name(key) : "");
-        if (toBucket.equals(bucket) && toKey.equals(key)) throw new HttpException(400, "the source and destination are the same");
+        if (toBucket.equals(bucket) && toKey.equals(key))
+            throw new HttpException(400, "the source and destination are the same");
         boolean isMove = context.field("do").equals("move");
-        context.audit("object " + key + " in bucket " + bucket + (isMove ? " moved" : " copied") + " to " + toBucket + "/" + toKey);
-        String etag = storage.call(s3 -> s3.headObject(builder -> builder.bucket(bucket).key(key)
-                .overrideConfiguration(UserStorage.as(context.session())))).eTag();
-        unlessChanged("object " + toBucket + "/" + toKey + " already exists; it was not overwritten", () ->
-                storage.call(s3 -> s3.copyObject(builder -> builder.sourceBucket(bucket).sourceKey(key).copySourceIfMatch(etag)
-                        .destinationBucket(toBucket).destinationKey(toKey).ifNoneMatch("*")
+        context.audit("object " + key + " in bucket " + bucket + (isMove ? " moved" : " copied") + " to " + toBucket
+                + "/" + toKey);
+        String etag = storage.call(s3 -> s3.headObject(builder ->
+                        builder.bucket(bucket).key(key).overrideConfiguration(UserStorage.as(context.session()))))
+                .eTag();
+        unlessChanged(
+                "object " + toBucket + "/" + toKey + " already exists; it was not overwritten",
+                () -> storage.call(s3 -> s3.copyObject(builder -> builder.sourceBucket(bucket)
+                        .sourceKey(key)
+                        .copySourceIfMatch(etag)
+                        .destinationBucket(toBucket)
+                        .destinationKey(toKey)
+                        .ifNoneMatch("*")
                         .overrideConfiguration(UserStorage.as(context.session())))));
         if (isMove) {
-            unlessChanged(key + " was overwritten during the move, so it was not deleted; the copy has the previous content", () ->
-                    storage.call(s3 -> s3.deleteObject(builder -> builder.bucket(bucket).key(key).ifMatch(etag)
+            unlessChanged(
+                    key + " was overwritten during the move, so it was not deleted; the copy has the previous content",
+                    () -> storage.call(s3 -> s3.deleteObject(builder -> builder.bucket(bucket)
+                            .key(key)
+                            .ifMatch(etag)
                             .overrideConfiguration(UserStorage.as(context.session())))));
         }
-        return context.done(isMove ? "Object moved." : "Object copied.",
-                PageLinks.to("object", "bucket", toBucket, "key", toKey));
+        return context.done(
+                isMove ? "Object moved." : "Object copied.", PageLinks.to("object", "bucket", toBucket, "key", toKey));
     }
 }

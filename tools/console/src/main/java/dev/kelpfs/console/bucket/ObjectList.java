@@ -4,8 +4,8 @@ import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -37,7 +37,11 @@ public final class ObjectList {
         String bucket = context.requiredParameter("bucket");
         String prefix = context.parameter("prefix");
         ListObjectsV2Response page = storage.call(s3 -> s3.listObjectsV2(builder -> {
-            builder.bucket(bucket).prefix(prefix).delimiter("/").maxKeys(ROWS).overrideConfiguration(UserStorage.as(context.session()));
+            builder.bucket(bucket)
+                    .prefix(prefix)
+                    .delimiter("/")
+                    .maxKeys(ROWS)
+                    .overrideConfiguration(UserStorage.as(context.session()));
             if (!context.parameter("next").isEmpty()) builder.continuationToken(context.parameter("next"));
         }));
         boolean mayWrite = permissions.may(context, "s3:PutObject", bucket, prefix + "x");
@@ -45,17 +49,26 @@ public final class ObjectList {
         List<Html> rows = new ArrayList<>();
         for (CommonPrefix folder : page.commonPrefixes()) {
             String name = folder.prefix().substring(prefix.length());
-            rows.add(Html.of("""
+            rows.add(Html.of(
+                    """
                     <tr><td><input type="checkbox" name="folder" value="{}" aria-label="Select {}"><th scope="row">
                     <a class="folder" href="{}">{}</a><td class="number">–<td>""",
-                    PageLinks.field(folder.prefix()), name, PageLinks.to("objects", "bucket", bucket, "prefix", folder.prefix()), name));
+                    PageLinks.field(folder.prefix()),
+                    name,
+                    PageLinks.to("objects", "bucket", bucket, "prefix", folder.prefix()),
+                    name));
         }
         for (S3Object object : page.contents()) {
             // Skip the folder's own marker object.
-            if (!object.key().equals(prefix)) rows.add(row(bucket, object, object.key().substring(prefix.length())));
+            if (!object.key().equals(prefix))
+                rows.add(row(bucket, object, object.key().substring(prefix.length())));
         }
         String title = prefix.isEmpty() ? bucket : name(prefix);
-        return context.show(title, PageContext.command("fs.ls -l ", "/buckets/" + bucket + "/" + prefix), Html.of("""
+        return context.show(
+                title,
+                PageContext.command("fs.ls -l ", "/buckets/" + bucket + "/" + prefix),
+                Html.of(
+                        """
                 {}
                 <p><a href="{}">Bucket settings</a></p>
                 <form method="get" action="objects" class="line"><input type="hidden" name="bucket" value="{}">
@@ -64,11 +77,24 @@ public final class ObjectList {
                 <button>Search</button></form>
                 {}{}{}
                 """,
-                path(bucket, prefix), PageLinks.to("bucket", "name", bucket), bucket, prefix,
-                mayWrite ? uploads(bucket, prefix) : Html.NONE, table(bucket, prefix, rows, mayDelete),
-                !Boolean.TRUE.equals(page.isTruncated()) ? Html.NONE : Table.more(
-                        PageLinks.to("objects", "bucket", bucket, "prefix", prefix, "next", page.nextContinuationToken()),
-                        "Next " + ROWS)));
+                        path(bucket, prefix),
+                        PageLinks.to("bucket", "name", bucket),
+                        bucket,
+                        prefix,
+                        mayWrite ? uploads(bucket, prefix) : Html.NONE,
+                        table(bucket, prefix, rows, mayDelete),
+                        !Boolean.TRUE.equals(page.isTruncated())
+                                ? Html.NONE
+                                : Table.more(
+                                        PageLinks.to(
+                                                "objects",
+                                                "bucket",
+                                                bucket,
+                                                "prefix",
+                                                prefix,
+                                                "next",
+                                                page.nextContinuationToken()),
+                                        "Next " + ROWS)));
     }
 
     /** Renders the upload area, which stays hidden until the script reveals it. */
@@ -84,7 +110,8 @@ public final class ObjectList {
 
     private static Html table(String bucket, String prefix, List<Html> rows, boolean mayDelete) {
         if (rows.isEmpty()) return Html.of("<p class=\"empty\">No objects.</p>");
-        return Html.of("""
+        return Html.of(
+                """
                 <form method="post" action="objects-delete"><input type="hidden" name="bucket" value="{}"><input type="hidden"
                 name="prefix" value="{}">
                 <div class="wide"><table class="files">
@@ -92,17 +119,26 @@ public final class ObjectList {
                 scope="col">Last modified</thead>
                 <tbody>{}</tbody></table></div>
                 {}</form>
-                """, bucket, PageLinks.field(prefix), Html.join(rows), Html.of("""
+                """,
+                bucket,
+                PageLinks.field(prefix),
+                Html.join(rows),
+                Html.of("""
                 <p><button class="danger" data-confirm="Delete the selected items, including all folder contents?">Delete
                 selected</button></p>""").when(mayDelete));
     }
 
     private static Html row(String bucket, S3Object object, String name) {
-        return Html.of("""
+        return Html.of(
+                """
                 <tr><td><input type="checkbox" name="key" value="{}" aria-label="Select {}"><th scope="row">
-                <a class="file" href="{}">{}</a><td class="number">{}<td>{}""", PageLinks.field(object.key()), name,
-                PageLinks.to("object", "bucket", bucket, "key", object.key()), name, Amounts.size(object.size()),
-                        Amounts.time(object.lastModified()));
+                <a class="file" href="{}">{}</a><td class="number">{}<td>{}""",
+                PageLinks.field(object.key()),
+                name,
+                PageLinks.to("object", "bucket", bucket, "key", object.key()),
+                name,
+                Amounts.size(object.size()),
+                Amounts.time(object.lastModified()));
     }
 
     /** Renders breadcrumb links to the bucket and each parent folder. */
@@ -110,11 +146,13 @@ public final class ObjectList {
         StringBuilder links = new StringBuilder();
         for (int slash = key.indexOf('/'); slash >= 0; slash = key.indexOf('/', slash + 1)) {
             String folder = key.substring(0, slash + 1);
-            links.append(Html.of("<li><a href=\"{}\">{}</a>", PageLinks.to("objects", "bucket", bucket, "prefix", folder), name(folder)));
+            links.append(Html.of(
+                    "<li><a href=\"{}\">{}</a>",
+                    PageLinks.to("objects", "bucket", bucket, "prefix", folder),
+                    name(folder)));
         }
         return Html.of("""
-                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="buckets">Buckets</a><li><a href="{}">{}</a>{}</ol></nav>""",
-                PageLinks.to("objects", "bucket", bucket), bucket, new Html(links.toString()));
+                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="buckets">Buckets</a><li><a href="{}">{}</a>{}</ol></nav>""", PageLinks.to("objects", "bucket", bucket), bucket, new Html(links.toString()));
     }
 
     /** Returns the last segment of a key or folder. */
@@ -126,14 +164,23 @@ public final class ObjectList {
     private Response delete(PageContext context) throws IOException {
         String bucket = context.required("bucket");
         List<String> keys = context.fields("key").stream().map(PageLinks::key).toList();
-        List<String> folders = context.fields("folder").stream().map(PageLinks::key).toList();
+        List<String> folders =
+                context.fields("folder").stream().map(PageLinks::key).toList();
         // Without the slash, "a" would also delete "ab", and an empty prefix would delete everything.
-        for (String folder : folders) if (!folder.endsWith("/")) throw new HttpException(400, "folder must end with a slash, got \"" + folder + "\"");
+        for (String folder : folders)
+            if (!folder.endsWith("/"))
+                throw new HttpException(400, "folder must end with a slash, got \"" + folder + "\"");
         String back = PageLinks.to("objects", "bucket", bucket, "prefix", PageLinks.key(context.field("prefix")));
         if (keys.isEmpty() && folders.isEmpty()) return context.done("No items selected.", back);
-        context.audit(Amounts.count(keys.size(), "object") + " and " + Amounts.count(folders.size(), "folder") + " deleted from bucket " + bucket + ": " + String.join(", ", keys.isEmpty() ? folders : keys));
+        context.audit(Amounts.count(keys.size(), "object") + " and " + Amounts.count(folders.size(), "folder")
+                + " deleted from bucket " + bucket + ": " + String.join(", ", keys.isEmpty() ? folders : keys));
         BulkDeleter deleter = new BulkDeleter(storage, context.session());
-        if (!keys.isEmpty()) deleter.delete(bucket, keys.stream().map(key -> ObjectIdentifier.builder().key(key).build()).toList());
+        if (!keys.isEmpty())
+            deleter.delete(
+                    bucket,
+                    keys.stream()
+                            .map(key -> ObjectIdentifier.builder().key(key).build())
+                            .toList());
         for (String folder : folders) deleter.deletePrefix(bucket, folder);
         return context.done(Amounts.count(keys.size() + (long) folders.size(), "item") + " deleted.", back);
     }

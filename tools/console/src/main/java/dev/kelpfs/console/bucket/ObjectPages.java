@@ -3,9 +3,9 @@ package dev.kelpfs.console.bucket;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.page.Page;
+import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.PercentCoding;
 import dev.kelpfs.http.Response;
@@ -20,7 +20,8 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /** Object pages: properties, content preview, download and presigned URLs. */
 public final class ObjectPages {
-    private static final Set<String> IMAGE_TYPES = Set.of("image/png", "image/jpeg", "image/gif", "image/webp", "image/avif", "image/svg+xml");
+    private static final Set<String> IMAGE_TYPES =
+            Set.of("image/png", "image/jpeg", "image/gif", "image/webp", "image/avif", "image/svg+xml");
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int MAX_PREVIEW_BYTES = 16 << 10;
     private static final Duration MAX_VALIDITY = Duration.ofDays(7);
@@ -41,7 +42,9 @@ public final class ObjectPages {
     }
 
     public List<Page> all() {
-        return List.of(Page.of("object", "", this::show), Page.of("download", "", this::download),
+        return List.of(
+                Page.of("object", "", this::show),
+                Page.of("download", "", this::download),
                 Page.of("object-copy", "", copies::copy));
     }
 
@@ -51,7 +54,11 @@ public final class ObjectPages {
         String version = context.parameter("version");
         HeadObjectResponse object = head(context, bucket, key, version);
         String download = PageLinks.to("download", "bucket", bucket, "key", key, "version", version);
-        return context.show(ObjectList.name(key), PageContext.command("fs.meta.cat ", "/buckets/" + bucket + "/" + key), Html.of("""
+        return context.show(
+                ObjectList.name(key),
+                PageContext.command("fs.meta.cat ", "/buckets/" + bucket + "/" + key),
+                Html.of(
+                        """
                 {}
                 <dl class="facts"><dt>Size<dd>{}<dt>Last modified<dd>{}<dt>Content type<dd>{}<dt>ETag<dd><code>{}</code>{}</dl>
                 <p><a class="button" href="{}" download>Download</a></p>
@@ -59,18 +66,33 @@ public final class ObjectPages {
                 {}
                 {}
                 {}
-                """, ObjectList.path(bucket, key), Amounts.size(object.contentLength()), Amounts.time(object.lastModified()), type(object),
-                object.eTag().replace("\"", ""), tags(context, bucket, key, object),
-                download, share(context, bucket, key, version), content(context, object, download),
-                new Versions(storage).of(context.session(), bucket, key), version.isEmpty() ? copies.of(context, bucket, key) : Html.NONE));
+                """,
+                        ObjectList.path(bucket, key),
+                        Amounts.size(object.contentLength()),
+                        Amounts.time(object.lastModified()),
+                        type(object),
+                        object.eTag().replace("\"", ""),
+                        tags(context, bucket, key, object),
+                        download,
+                        share(context, bucket, key, version),
+                        content(context, object, download),
+                        new Versions(storage).of(context.session(), bucket, key),
+                        version.isEmpty() ? copies.of(context, bucket, key) : Html.NONE));
     }
 
     private Html tags(PageContext context, String bucket, String key, HeadObjectResponse object) {
         if (object.tagCount() == null || object.tagCount() == 0) return Html.NONE;
         try {
-            return Html.of("<dt>Tags<dd>{}", storage.call(s3 -> s3.getObjectTagging(of -> of.bucket(bucket).key(key)
-                    .overrideConfiguration(UserStorage.as(context.session())))).tagSet().stream().map(tag -> tag.key() + "=" + tag.value())
-                    .collect(Collectors.joining(", ")));
+            return Html.of(
+                    "<dt>Tags<dd>{}",
+                    storage
+                            .call(s3 -> s3.getObjectTagging(of -> of.bucket(bucket)
+                                    .key(key)
+                                    .overrideConfiguration(UserStorage.as(context.session()))))
+                            .tagSet()
+                            .stream()
+                            .map(tag -> tag.key() + "=" + tag.value())
+                            .collect(Collectors.joining(", ")));
         } catch (HttpException rejected) {
             return Html.NONE;
         }
@@ -84,8 +106,10 @@ public final class ObjectPages {
             }));
         } catch (HttpException rejected) {
             // A HEAD response has no body, so it carries no error message.
-            if (rejected.status() == 404) throw new HttpException(404, "object " + key + " not found in bucket " + bucket);
-            if (rejected.status() == 403) throw new HttpException(403, "access denied: cannot read " + key + " in bucket " + bucket);
+            if (rejected.status() == 404)
+                throw new HttpException(404, "object " + key + " not found in bucket " + bucket);
+            if (rejected.status() == 403)
+                throw new HttpException(403, "access denied: cannot read " + key + " in bucket " + bucket);
             throw rejected;
         }
     }
@@ -97,21 +121,37 @@ public final class ObjectPages {
     private Html share(PageContext context, String bucket, String key, String version) {
         URI host = host(context);
         String hours = context.parameter("hours");
-        Optional<Duration> sessionRemaining = context.session().keyExpiry().map(end -> Duration.between(context.now(), end));
+        Optional<Duration> sessionRemaining =
+                context.session().keyExpiry().map(end -> Duration.between(context.now(), end));
         Duration validity = hours.isEmpty() ? MAX_VALIDITY : validity(hours);
-        boolean isShorter = sessionRemaining.filter(remaining -> remaining.compareTo(validity) < 0).isPresent();
+        boolean isShorter = sessionRemaining
+                .filter(remaining -> remaining.compareTo(validity) < 0)
+                .isPresent();
         Duration expiresIn = isShorter ? sessionRemaining.get() : validity;
-        Html link = hours.isEmpty() ? Html.NONE : Html.of("""
+        Html link = hours.isEmpty()
+                ? Html.NONE
+                : Html.of(
+                        """
                 <p class="line"><input readonly value="{}" aria-label="Presigned URL" data-copy><button
                 type="button" data-copies hidden>Copy</button></p>
                 <p class="quiet">Anyone with this URL can download the object without credentials for {}{}.
                 They need network access to {}.</p>
-                """, UserStorage.presign(context.session(), host, signer -> signer.presignGetObject(link_ -> link_
-                        .signatureDuration(expiresIn).getObjectRequest(builder -> {
-                            builder.bucket(bucket).key(key);
-                            if (!version.isEmpty()) builder.versionId(version);
-                        })).url()), Amounts.span(expiresIn),
-                isShorter ? " (limited by your " + context.session().stored().loginMethod() + " session)" : "", host.getAuthority());
+                """,
+                        UserStorage.presign(
+                                context.session(),
+                                host,
+                                signer -> signer.presignGetObject(link_ -> link_.signatureDuration(expiresIn)
+                                                .getObjectRequest(builder -> {
+                                                    builder.bucket(bucket).key(key);
+                                                    if (!version.isEmpty()) builder.versionId(version);
+                                                }))
+                                        .url()),
+                        Amounts.span(expiresIn),
+                        isShorter
+                                ? " (limited by your "
+                                        + context.session().stored().loginMethod() + " session)"
+                                : "",
+                        host.getAuthority());
         return Html.of("""
                 <section id="share"><h2>Share with a presigned URL</h2>
                 <form method="get" action="object#share" class="line">
@@ -125,9 +165,12 @@ public final class ObjectPages {
     }
 
     private static Html hours(String chosen) {
-        return Html.join(List.of("1", "24", "168").stream().map(hours -> Html.of("<option value=\"{}\"{}>{}", hours,
-                hours.equals(chosen.isEmpty() ? "24" : chosen) ? new Html(" selected") : Html.NONE,
-                hours.equals("1") ? "1 hour" : hours.equals("24") ? "1 day" : "7 days")));
+        return Html.join(List.of("1", "24", "168").stream()
+                .map(hours -> Html.of(
+                        "<option value=\"{}\"{}>{}",
+                        hours,
+                        hours.equals(chosen.isEmpty() ? "24" : chosen) ? new Html(" selected") : Html.NONE,
+                        hours.equals("1") ? "1 hour" : hours.equals("24") ? "1 day" : "7 days")));
     }
 
     private static Duration validity(String hours) {
@@ -146,29 +189,40 @@ public final class ObjectPages {
             if (given.matches("https?://([A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?/?")) {
                 return URI.create(given.replaceFirst("/$", ""));
             }
-            throw new HttpException(400, "the endpoint must be a URL such as http://files.example.org:8333, got " + given);
+            throw new HttpException(
+                    400, "the endpoint must be a URL such as http://files.example.org:8333, got " + given);
         }
         if (publicGateway.isPresent()) return publicGateway.get();
         URI gateway = storage.gateway();
-        String host = context.request().header("x-forwarded-host").or(() -> context.request().header("host")).orElse("")
+        String host = context.request()
+                .header("x-forwarded-host")
+                .or(() -> context.request().header("host"))
+                .orElse("")
                 .replaceFirst(":[0-9]+$", "");
-        return host.matches("[A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+]") ? URI.create(gateway.getScheme() + "://" + host + ":" + gateway.getPort())
+        return host.matches("[A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+]")
+                ? URI.create(gateway.getScheme() + "://" + host + ":" + gateway.getPort())
                 : gateway;
     }
 
     private Html content(PageContext context, HeadObjectResponse object, String download) {
         String type = type(object);
-        if (IMAGE_TYPES.contains(type)) return Html.of("<p><img class=\"content\" src=\"{}&amp;inline=on\" alt=\"Image preview\"></p>",
-                download);
-        if ((!type.startsWith("text/") && !type.equals("application/json")) || object.contentLength() == 0) return Html.NONE;
+        if (IMAGE_TYPES.contains(type))
+            return Html.of("<p><img class=\"content\" src=\"{}&amp;inline=on\" alt=\"Image preview\"></p>", download);
+        if ((!type.startsWith("text/") && !type.equals("application/json")) || object.contentLength() == 0)
+            return Html.NONE;
         byte[] start = storage.call(s3 -> s3.getObjectAsBytes(builder -> {
-            builder.bucket(context.parameter("bucket")).key(context.parameter("key")).range("bytes=0-" + (MAX_PREVIEW_BYTES - 1))
-                    .overrideConfiguration(UserStorage.as(context.session()));
-            if (!context.parameter("version").isEmpty()) builder.versionId(context.parameter("version"));
-        })).asByteArray();
-        return Html.of("<pre class=\"content\" tabindex=\"0\" aria-label=\"Text preview\">{}</pre>{}", new String(start,
-                java.nio.charset.StandardCharsets.UTF_8),
-                Html.of("<p class=\"quiet\">Showing the first {}.</p>", Amounts.bytes(MAX_PREVIEW_BYTES)).when(object.contentLength() > MAX_PREVIEW_BYTES));
+                    builder.bucket(context.parameter("bucket"))
+                            .key(context.parameter("key"))
+                            .range("bytes=0-" + (MAX_PREVIEW_BYTES - 1))
+                            .overrideConfiguration(UserStorage.as(context.session()));
+                    if (!context.parameter("version").isEmpty()) builder.versionId(context.parameter("version"));
+                }))
+                .asByteArray();
+        return Html.of(
+                "<pre class=\"content\" tabindex=\"0\" aria-label=\"Text preview\">{}</pre>{}",
+                new String(start, java.nio.charset.StandardCharsets.UTF_8),
+                Html.of("<p class=\"quiet\">Showing the first {}.</p>", Amounts.bytes(MAX_PREVIEW_BYTES))
+                        .when(object.contentLength() > MAX_PREVIEW_BYTES));
     }
 
     private Response download(PageContext context) {
@@ -178,20 +232,29 @@ public final class ObjectPages {
         HeadObjectResponse object = head(context, bucket, key, version);
         boolean isInline = context.parameter("inline").equals("on") && IMAGE_TYPES.contains(type(object));
         // Uploaded content must not run with the console's privileges: no scripts, no forms, and a separate origin.
-        Response response = PageLayout.withSecurityHeaders(Response.of(200)).header("Content-Security-Policy",
-                "sandbox; default-src 'none'; style-src 'unsafe-inline'")
-                .header("Content-Type", isInline ? type(object) : "application/octet-stream").header("Cache-Control", "no-store")
-                .header("Content-Disposition", (isInline ? "inline" : "attachment") + "; filename*=UTF-8''"
-                        + PercentCoding.encodePath(ObjectList.name(key)).replace("'", "%27").replace(";", "%3B"));
+        Response response = PageLayout.withSecurityHeaders(Response.of(200))
+                .header("Content-Security-Policy", "sandbox; default-src 'none'; style-src 'unsafe-inline'")
+                .header("Content-Type", isInline ? type(object) : "application/octet-stream")
+                .header("Cache-Control", "no-store")
+                .header(
+                        "Content-Disposition",
+                        (isInline ? "inline" : "attachment") + "; filename*=UTF-8''"
+                                + PercentCoding.encodePath(ObjectList.name(key))
+                                        .replace("'", "%27")
+                                        .replace(";", "%3B"));
         long length = object.contentLength();
         if (!context.request().method().name().equals("GET")) return response.headLength(length);
         return response.stream(length, sink -> {
             try (var content = storage.call(s3 -> s3.getObject(builder -> {
-                builder.bucket(bucket).key(key).ifMatch(object.eTag()).overrideConfiguration(UserStorage.as(context.session()));
+                builder.bucket(bucket)
+                        .key(key)
+                        .ifMatch(object.eTag())
+                        .overrideConfiguration(UserStorage.as(context.session()));
                 if (!version.isEmpty()) builder.versionId(version);
             }))) {
                 byte[] buffer = new byte[BUFFER_BYTES];
-                for (int read = content.read(buffer); read >= 0; read = content.read(buffer)) sink.write(ByteBuffer.wrap(buffer, 0, read));
+                for (int read = content.read(buffer); read >= 0; read = content.read(buffer))
+                    sink.write(ByteBuffer.wrap(buffer, 0, read));
             }
         });
     }

@@ -3,11 +3,11 @@ package dev.kelpfs.console.bucket;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
-import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.login.LoginSession;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -44,7 +44,8 @@ public final class SettingsPage {
         void run(LoginSession session, String command);
     }
 
-    public SettingsPage(UserStorage storage, BucketPages.BucketStats stats, Commands commands, BucketPermissions permissions) {
+    public SettingsPage(
+            UserStorage storage, BucketPages.BucketStats stats, Commands commands, BucketPermissions permissions) {
         this.storage = storage;
         this.stats = stats;
         this.commands = commands;
@@ -55,10 +56,14 @@ public final class SettingsPage {
     }
 
     public List<Page> all() {
-        return List.of(Page.of("bucket", "", this::show), Page.of("bucket-versions", "", this::versions),
+        return List.of(
+                Page.of("bucket", "", this::show),
+                Page.of("bucket-versions", "", this::versions),
                 Page.of("bucket-quota", "", Permission.CONFIGURE, this::quota),
-                Page.of("bucket-owner", "", Permission.CONFIGURE, this::owner), Page.of("bucket-policy", "", this::policy),
-                Page.of("bucket-expiry", "", expiry::change), Page.of("bucket-cors", "", cors::change),
+                Page.of("bucket-owner", "", Permission.CONFIGURE, this::owner),
+                Page.of("bucket-policy", "", this::policy),
+                Page.of("bucket-expiry", "", expiry::change),
+                Page.of("bucket-cors", "", cors::change),
                 Page.of("bucket-events", "", notifications::change));
     }
 
@@ -67,7 +72,11 @@ public final class SettingsPage {
         LoginSession session = context.session();
         boolean mayVersion = permissions.may(context, "s3:PutBucketVersioning", bucket, "");
         String policy = BucketPolicy.of(storage, session, bucket);
-        return context.show("Bucket settings: " + bucket, PageContext.command("s3.bucket.quota -name=", bucket), Html.of("""
+        return context.show(
+                "Bucket settings: " + bucket,
+                PageContext.command("s3.bucket.quota -name=", bucket),
+                Html.of(
+                        """
                 {}
                 <section><h2>Public access</h2><p>{}</p></section>
                 <section><h2>Owner</h2>{}</section>
@@ -76,15 +85,25 @@ public final class SettingsPage {
                 <section><h2>Data protection</h2>{}</section>
                 {}{}{}
                 <section><h2>Bucket policy</h2>{}</section>
-                """, ObjectList.path(bucket, ""), publicAccess(session, bucket), ownerForm(session, bucket),
-                quotaForm(session, bucket),
-                versionsForm(session, bucket, mayVersion), protection(session, bucket),
-                part(() -> expiry.of(context, bucket, permissions.may(context, "s3:PutLifecycleConfiguration", bucket, ""))),
-                part(() -> cors.of(context, bucket, permissions.may(context, "s3:PutBucketCORS", bucket, ""))),
-                part(() -> notifications.of(context, bucket, permissions.may(context, "s3:PutBucketNotification", bucket, ""))),
-                permissions.may(context, "s3:PutBucketPolicy", bucket, "") ? policyForm(bucket, policy) : policy.isEmpty()
-                        ? Html.of("<p class=\"quiet\">No bucket policy, or you do not have permission to view it.</p>")
-                        : Html.of("<pre tabindex=\"0\" aria-label=\"Bucket policy\">{}</pre>", policy)));
+                """,
+                        ObjectList.path(bucket, ""),
+                        publicAccess(session, bucket),
+                        ownerForm(session, bucket),
+                        quotaForm(session, bucket),
+                        versionsForm(session, bucket, mayVersion),
+                        protection(session, bucket),
+                        part(() -> expiry.of(
+                                context, bucket, permissions.may(context, "s3:PutLifecycleConfiguration", bucket, ""))),
+                        part(() -> cors.of(context, bucket, permissions.may(context, "s3:PutBucketCORS", bucket, ""))),
+                        part(() -> notifications.of(
+                                context, bucket, permissions.may(context, "s3:PutBucketNotification", bucket, ""))),
+                        permissions.may(context, "s3:PutBucketPolicy", bucket, "")
+                                ? policyForm(bucket, policy)
+                                : policy.isEmpty()
+                                        ? Html.of(
+                                                "<p class=\"quiet\">No bucket policy, or you do not have permission to view it.</p>")
+                                        : Html.of(
+                                                "<pre tabindex=\"0\" aria-label=\"Bucket policy\">{}</pre>", policy)));
     }
 
     /** A section that some users lack permission to view. */
@@ -110,20 +129,30 @@ public final class SettingsPage {
     }
 
     private Html protection(LoginSession session, String bucket) {
-        Optional<String> encryption = ifAvailable(() -> storage.call(s3 -> s3.getBucketEncryption(of -> of.bucket(bucket)
-                .overrideConfiguration(UserStorage.as(session)))).serverSideEncryptionConfiguration().rules().getFirst()
-                .applyServerSideEncryptionByDefault().sseAlgorithmAsString());
-        Optional<ObjectLockConfiguration> lock = ifAvailable(() -> storage.call(s3 -> s3.getObjectLockConfiguration(of -> of.bucket(bucket)
-                .overrideConfiguration(UserStorage.as(session)))).objectLockConfiguration());
-        return Html.of("<dl class=\"facts\"><dt>Default encryption<dd>{}<dt>Object Lock<dd>{}</dl>", encryption.orElse("Disabled (clients can request encryption per object)"),
+        Optional<String> encryption = ifAvailable(() -> storage.call(s3 ->
+                        s3.getBucketEncryption(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
+                .serverSideEncryptionConfiguration()
+                .rules()
+                .getFirst()
+                .applyServerSideEncryptionByDefault()
+                .sseAlgorithmAsString());
+        Optional<ObjectLockConfiguration> lock = ifAvailable(() -> storage.call(s3 -> s3.getObjectLockConfiguration(
+                        of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
+                .objectLockConfiguration());
+        return Html.of(
+                "<dl class=\"facts\"><dt>Default encryption<dd>{}<dt>Object Lock<dd>{}</dl>",
+                encryption.orElse("Disabled (clients can request encryption per object)"),
                 lock.map(SettingsPage::lock).orElse("Disabled"));
     }
 
     private static String lock(ObjectLockConfiguration lock) {
         DefaultRetention retention = lock.rule() == null ? null : lock.rule().defaultRetention();
         if (retention == null) return "Enabled, no default retention";
-        return "Enabled, default retention " + (retention.days() == null ? Amounts.count(retention.years(), "year")
-                : Amounts.count(retention.days(), "day")) + ", " + retention.modeAsString() + " mode";
+        return "Enabled, default retention "
+                + (retention.days() == null
+                        ? Amounts.count(retention.years(), "year")
+                        : Amounts.count(retention.days(), "day"))
+                + ", " + retention.modeAsString() + " mode";
     }
 
     /** Returns the setting, or empty if it is not configured or access is denied. */
@@ -137,15 +166,22 @@ public final class SettingsPage {
 
     private Html publicAccess(LoginSession session, String bucket) {
         boolean byPolicy = ifAvailable(() -> storage.call(s3 -> s3.getBucketPolicyStatus(
-                of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))).map(found -> found.policyStatus().isPublic())
+                        of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))))
+                .map(found -> found.policyStatus().isPublic())
                 .orElse(false);
-        boolean byAcl = ifAvailable(() -> storage.call(s3 -> s3.getBucketAcl(of -> of.bucket(bucket)
-                .overrideConfiguration(UserStorage.as(session)))))
-                .map(found -> found.grants().stream().map(Grant::grantee).anyMatch(grantee -> ALL_USERS.equals(grantee.uri())))
-                        .orElse(false);
-        if (!byPolicy && !byAcl) return Html.of("{} Only users with a policy that allows it have access.", Table.state("good", "Not public."));
-        return Html.of("{} Anyone can read this bucket without credentials: {}.", Table.state("fair", "Public."), byPolicy ? "granted by the bucket policy"
-                : "granted by the bucket ACL");
+        boolean byAcl = ifAvailable(() -> storage.call(
+                        s3 -> s3.getBucketAcl(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))))
+                .map(found -> found.grants().stream()
+                        .map(Grant::grantee)
+                        .anyMatch(grantee -> ALL_USERS.equals(grantee.uri())))
+                .orElse(false);
+        if (!byPolicy && !byAcl)
+            return Html.of(
+                    "{} Only users with a policy that allows it have access.", Table.state("good", "Not public."));
+        return Html.of(
+                "{} Anyone can read this bucket without credentials: {}.",
+                Table.state("fair", "Public."),
+                byPolicy ? "granted by the bucket policy" : "granted by the bucket ACL");
     }
 
     private Html ownerForm(LoginSession session, String bucket) throws IOException {
@@ -160,7 +196,9 @@ public final class SettingsPage {
     private Html quotaForm(LoginSession session, String bucket) throws IOException {
         OptionalLong quota = stats.quota(bucket);
         OptionalLong used = stats.bytes(bucket);
-        Html now = Html.of("<p>{}{}</p>", quota.isPresent() ? Html.of("Limit: {}", Amounts.size(quota.getAsLong())) : "No limit",
+        Html now = Html.of(
+                "<p>{}{}</p>",
+                quota.isPresent() ? Html.of("Limit: {}", Amounts.size(quota.getAsLong())) : "No limit",
                 used.isPresent() ? Html.of(" ({} used).", Amounts.size(used.getAsLong())) : ".");
         if (!session.may(Permission.CONFIGURE)) return now;
         return now.plus(Html.of("""
@@ -171,15 +209,23 @@ public final class SettingsPage {
 
     private Html versionsForm(LoginSession session, String bucket, boolean mayChange) {
         boolean isOn = ifAvailable(() -> storage.call(s3 -> s3.getBucketVersioning(
-                of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session)))).status())
-                .filter(BucketVersioningStatus.ENABLED::equals).isPresent();
-        String description = isOn ? "Enabled. Overwritten and deleted objects can be restored." : "Not enabled. Overwritten and deleted objects cannot be restored.";
+                                of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
+                        .status())
+                .filter(BucketVersioningStatus.ENABLED::equals)
+                .isPresent();
+        String description = isOn
+                ? "Enabled. Overwritten and deleted objects can be restored."
+                : "Not enabled. Overwritten and deleted objects cannot be restored.";
         if (!mayChange) return Html.of("<p>{}</p>", description);
-        return Html.of("""
+        return Html.of(
+                """
                 <form method="post" action="bucket-versions" class="line"><input type="hidden" name="bucket" value="{}"><span>{}</span>
                 <button name="to" value="{}">{}</button></form>
-                """, bucket, description,
-                isOn ? "Suspended" : "Enabled", isOn ? "Suspend versioning" : "Enable versioning");
+                """,
+                bucket,
+                description,
+                isOn ? "Suspended" : "Enabled",
+                isOn ? "Suspend versioning" : "Enable versioning");
     }
 
     private static String link(String bucket) {
@@ -190,10 +236,11 @@ public final class SettingsPage {
         String bucket = context.required("bucket");
         BucketVersioningStatus to = BucketVersioningStatus.fromValue(context.required("to"));
         context.audit("versioning of bucket " + bucket + " set to " + to);
-        storage.call(s3 -> s3.putBucketVersioning(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))
+        storage.call(s3 -> s3.putBucketVersioning(of -> of.bucket(bucket)
+                .overrideConfiguration(UserStorage.as(context.session()))
                 .versioningConfiguration(versions -> versions.status(to))));
-        return context.done(to == BucketVersioningStatus.ENABLED ? "Versioning enabled." : "Versioning suspended.",
-                link(bucket));
+        return context.done(
+                to == BucketVersioningStatus.ENABLED ? "Versioning enabled." : "Versioning suspended.", link(bucket));
     }
 
     private Response quota(PageContext context) throws IOException {
@@ -204,8 +251,10 @@ public final class SettingsPage {
         }
         OptionalLong before = stats.quota(bucket);
         context.audit("quota of bucket " + bucket + " set to " + size + " MiB (was " + before.orElse(0) / MIB + ")");
-        commands.run(context.session(), "s3.bucket.quota -name=" + bucket
-                + (Long.parseLong(size) == 0 ? " -op=remove" : " -op=set -sizeMB=" + Long.parseLong(size)));
+        commands.run(
+                context.session(),
+                "s3.bucket.quota -name=" + bucket
+                        + (Long.parseLong(size) == 0 ? " -op=remove" : " -op=set -sizeMB=" + Long.parseLong(size)));
         return context.done(size.equals("0") ? "Quota removed." : "Quota set to " + size + " MiB.", link(bucket));
     }
 
@@ -215,7 +264,8 @@ public final class SettingsPage {
         if (!owner.matches("[A-Za-z0-9_+=,.@-]+") || !bucket.matches("[a-zA-Z0-9._-]+")) {
             throw new HttpException(400, "the owner must be a valid user name, got " + owner);
         }
-        context.audit("owner of bucket " + bucket + " set to " + owner + "; previous owner: " + permissions.owner(bucket));
+        context.audit(
+                "owner of bucket " + bucket + " set to " + owner + "; previous owner: " + permissions.owner(bucket));
         commands.run(context.session(), "s3.bucket.owner -name=" + bucket + " -owner=" + owner);
         return context.done("Bucket owner set to " + owner + ".", link(bucket));
     }
@@ -224,10 +274,11 @@ public final class SettingsPage {
         String bucket = context.required("bucket");
         String policy = context.field("policy").strip();
         String before = BucketPolicy.of(storage, context.session(), bucket);
-        context.audit("policy of bucket " + bucket + " set to " + (policy.isEmpty() ? "none" : policy) + "; previous policy: " + (before.isEmpty()
-                ? "none" : before));
+        context.audit("policy of bucket " + bucket + " set to " + (policy.isEmpty() ? "none" : policy)
+                + "; previous policy: " + (before.isEmpty() ? "none" : before));
         if (policy.isEmpty()) {
-            storage.call(s3 -> s3.deleteBucketPolicy(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))));
+            storage.call(s3 -> s3.deleteBucketPolicy(
+                    of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))));
         } else {
             storage.call(s3 -> s3.putBucketPolicy(
                     of -> of.bucket(bucket).policy(policy).overrideConfiguration(UserStorage.as(context.session()))));

@@ -55,7 +55,9 @@ public final class UserStorage implements AutoCloseable {
      * @throws HttpException 503 if there is no gateway
      */
     public URI gateway() {
-        return gateway.get().orElseThrow(() -> new HttpException(503, "no S3 gateway is available; start one with weed s3, or start the server with -s3"));
+        return gateway.get()
+                .orElseThrow(() -> new HttpException(
+                        503, "no S3 gateway is available; start one with weed s3, or start the server with -s3"));
     }
 
     /** Initializes the S3 client, which takes about a second, while the user is viewing the first page. */
@@ -76,7 +78,8 @@ public final class UserStorage implements AutoCloseable {
         try {
             return request.apply(client());
         } catch (S3Exception rejected) {
-            throw new HttpException(rejected.statusCode() < 400 || rejected.statusCode() > 599 ? SERVER_ERROR : rejected.statusCode(),
+            throw new HttpException(
+                    rejected.statusCode() < 400 || rejected.statusCode() > 599 ? SERVER_ERROR : rejected.statusCode(),
                     reason(rejected));
         } catch (SdkClientException unreachable) {
             throw new HttpException(502, "the S3 gateway is unreachable: " + unreachable.getMessage());
@@ -84,8 +87,12 @@ public final class UserStorage implements AutoCloseable {
     }
 
     private static String reason(S3Exception rejected) {
-        String message = rejected.awsErrorDetails() == null ? "" : rejected.awsErrorDetails().errorMessage();
-        return message == null || message.isEmpty() ? "the S3 gateway rejected the request (" + rejected.statusCode() + ")" : message;
+        String message = rejected.awsErrorDetails() == null
+                ? ""
+                : rejected.awsErrorDetails().errorMessage();
+        return message == null || message.isEmpty()
+                ? "the S3 gateway rejected the request (" + rejected.statusCode() + ")"
+                : message;
     }
 
     /** Applies the user's credentials to a request. */
@@ -100,17 +107,24 @@ public final class UserStorage implements AutoCloseable {
      * @param sign creates the URL
      */
     public static URL presign(LoginSession session, URI host, Function<S3Presigner, URL> sign) {
-        try (S3Presigner presigner = S3Presigner.builder().region(Region.US_EAST_1).endpointOverride(host)
-                .serviceConfiguration(S3Configuration.builder().pathStyleAccessEnabled(true).build())
-                .credentialsProvider(credentials(session)).build()) {
+        try (S3Presigner presigner = S3Presigner.builder()
+                .region(Region.US_EAST_1)
+                .endpointOverride(host)
+                .serviceConfiguration(
+                        S3Configuration.builder().pathStyleAccessEnabled(true).build())
+                .credentialsProvider(credentials(session))
+                .build()) {
             return sign.apply(presigner);
         }
     }
 
     private static StaticCredentialsProvider credentials(LoginSession session) {
-        return StaticCredentialsProvider.create(session.token().isEmpty()
-                ? AwsBasicCredentials.create(session.key().id(), session.key().secret())
-                : AwsSessionCredentials.create(session.key().id(), session.key().secret(), session.token()));
+        return StaticCredentialsProvider.create(
+                session.token().isEmpty()
+                        ? AwsBasicCredentials.create(
+                                session.key().id(), session.key().secret())
+                        : AwsSessionCredentials.create(
+                                session.key().id(), session.key().secret(), session.token()));
     }
 
     private S3Client client() {
@@ -121,11 +135,16 @@ public final class UserStorage implements AutoCloseable {
             current = requireNonNull(connection.get());
             if (current.isPresent() && current.get().gateway.equals(now)) return current.get().client;
             S3Client created = S3Client.builder()
-                    .httpClientBuilder(UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_TIMEOUT).socketTimeout(SOCKET_TIMEOUT))
-                    .region(Region.US_EAST_1).endpointOverride(now).forcePathStyle(true)
+                    .httpClientBuilder(UrlConnectionHttpClient.builder()
+                            .connectionTimeout(CONNECT_TIMEOUT)
+                            .socketTimeout(SOCKET_TIMEOUT))
+                    .region(Region.US_EAST_1)
+                    .endpointOverride(now)
+                    .forcePathStyle(true)
                     .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                     .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                    .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("none", "none"))).build();
+                    .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("none", "none")))
+                    .build();
             connection.set(Optional.of(new Connection(now, created)));
             return created;
         }

@@ -30,8 +30,10 @@ final class Versions {
     Html of(LoginSession session, String bucket, String key) {
         ListObjectVersionsResponse page;
         try {
-            page = storage.call(s3 -> s3.listObjectVersions(
-                    builder -> builder.bucket(bucket).prefix(key).maxKeys(MAX_VERSIONS).overrideConfiguration(UserStorage.as(session))));
+            page = storage.call(s3 -> s3.listObjectVersions(builder -> builder.bucket(bucket)
+                    .prefix(key)
+                    .maxKeys(MAX_VERSIONS)
+                    .overrideConfiguration(UserStorage.as(session))));
         } catch (HttpException rejected) {
             return Html.NONE;
         }
@@ -40,13 +42,22 @@ final class Versions {
             if (each.key().equals(key)) rows.add(new Row(each.lastModified(), row(bucket, each)));
         }
         for (DeleteMarkerEntry each : page.deleteMarkers()) {
-            if (each.key().equals(key)) rows.add(new Row(each.lastModified(), Html.of(
-                    "<tr><th scope=\"row\">{}<td class=\"number\">Delete marker<td>", Amounts.time(each.lastModified()))));
+            if (each.key().equals(key))
+                rows.add(new Row(
+                        each.lastModified(),
+                        Html.of(
+                                "<tr><th scope=\"row\">{}<td class=\"number\">Delete marker<td>",
+                                Amounts.time(each.lastModified()))));
         }
         if (rows.size() < 2) return Html.NONE;
         rows.sort(Comparator.comparing(Row::changed).reversed());
-        return Html.of("<section><h2>Versions</h2>{}</section>",
-                Table.of("Versions", List.of("Last modified", "#Size", "-Restore"), rows.stream().map(Row::html).toList(), ""));
+        return Html.of(
+                "<section><h2>Versions</h2>{}</section>",
+                Table.of(
+                        "Versions",
+                        List.of("Last modified", "#Size", "-Restore"),
+                        rows.stream().map(Row::html).toList(),
+                        ""));
     }
 
     private static Html row(String bucket, ObjectVersion version) {
@@ -56,8 +67,11 @@ final class Versions {
                 name="key" value="{}">
                 <input type="hidden" name="version" value="{}"><button>Restore</button></form>
                 """, bucket, PageLinks.field(version.key()), version.versionId());
-        return Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a><td class=\"number\">{}<td>{}", link,
+        return Html.of(
+                "<tr><th scope=\"row\"><a href=\"{}\">{}</a><td class=\"number\">{}<td>{}",
+                link,
                 Amounts.time(version.lastModified()),
-                Amounts.size(version.size()), Boolean.TRUE.equals(version.isLatest()) ? Html.of("Current version") : restore);
+                Amounts.size(version.size()),
+                Boolean.TRUE.equals(version.isLatest()) ? Html.of("Current version") : restore);
     }
 }

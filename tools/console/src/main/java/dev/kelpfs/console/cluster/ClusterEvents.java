@@ -22,8 +22,8 @@ public final class ClusterEvents {
     public static List<Event> between(Optional<ClusterStatus> before, ClusterStatus now) {
         List<Event> events = new ArrayList<>();
         if (now.failure().isPresent()) {
-            if (before.filter(view -> view.failure().isEmpty()).isPresent()) events.add(Event.of(now.time(),
-                    "the masters are unreachable"));
+            if (before.filter(view -> view.failure().isEmpty()).isPresent())
+                events.add(Event.of(now.time(), "the masters are unreachable"));
             return events;
         }
         if (before.filter(view -> !view.leader().equals(now.leader())).isPresent()) {
@@ -33,14 +33,21 @@ public final class ClusterEvents {
         for (DownServer server : now.health().down()) {
             // Use the master's timestamp, so that every console, even after a restart, produces the same event.
             if (!downBefore.contains(server.server())) {
-                events.add(Event.of(Instant.parse(server.since()), "volume server " + server.server() + " is down; it holds " + server.volumes() + (server.volumes() == 1 ? " volume" : " volumes")));
+                events.add(Event.of(
+                        Instant.parse(server.since()),
+                        "volume server " + server.server() + " is down; it holds " + server.volumes()
+                                + (server.volumes() == 1 ? " volume" : " volumes")));
             }
         }
         Set<String> connected = now.topology().nodes().map(NodeView::id).collect(Collectors.toSet());
-        downBefore.stream().filter(connected::contains).sorted()
+        downBefore.stream()
+                .filter(connected::contains)
+                .sorted()
                 .forEach(server -> events.add(Event.of(now.time(), "volume server " + server + " is back online")));
-        int underReplicatedBefore = before.map(view -> view.underReplicated().size()).orElse(0);
-        if (underReplicatedBefore > 0 && now.underReplicated().isEmpty()) events.add(Event.of(now.time(), "all volumes are fully replicated again"));
+        int underReplicatedBefore =
+                before.map(view -> view.underReplicated().size()).orElse(0);
+        if (underReplicatedBefore > 0 && now.underReplicated().isEmpty())
+            events.add(Event.of(now.time(), "all volumes are fully replicated again"));
         return events;
     }
 

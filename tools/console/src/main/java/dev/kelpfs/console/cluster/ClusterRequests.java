@@ -47,9 +47,16 @@ public final class ClusterRequests {
         List<ServerAddress> servers = new ArrayList<>();
         try {
             for (String kind : List.of("filer", "s3")) {
-                for (Members.Member member : Members.of(masters, kind, "")) servers.add(ServerAddress.parse(member.address()));
+                for (Members.Member member : Members.of(masters, kind, ""))
+                    servers.add(ServerAddress.parse(member.address()));
             }
-            if (servers.isEmpty()) cluster.view().topology().nodes().map(NodeView::server).flatMap(Optional::stream).forEach(servers::add);
+            if (servers.isEmpty())
+                cluster.view()
+                        .topology()
+                        .nodes()
+                        .map(NodeView::server)
+                        .flatMap(Optional::stream)
+                        .forEach(servers::add);
         } catch (ServerCallException | HttpException | IllegalArgumentException unreachable) {
             return List.of();
         }

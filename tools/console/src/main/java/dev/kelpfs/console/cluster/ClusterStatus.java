@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  * @param leader address of the leader master
  * @param failure why the snapshot could not be refreshed; empty if it is current
  */
-public record ClusterStatus(ClusterTopology topology, Health health, String leader, Instant time, Optional<String> failure) {
+public record ClusterStatus(
+        ClusterTopology topology, Health health, String leader, Instant time, Optional<String> failure) {
     /**
      * A health issue.
      *
@@ -43,7 +44,8 @@ public record ClusterStatus(ClusterTopology topology, Health health, String lead
         Map<Integer, List<Long>> byMissingCount = new TreeMap<>();
         replicas.forEach((id, rows) -> {
             int missing = rows.getFirst().requiredReplicas() - rows.size();
-            if (missing > 0) byMissingCount.computeIfAbsent(missing, _ -> new ArrayList<>()).add(id);
+            if (missing > 0)
+                byMissingCount.computeIfAbsent(missing, _ -> new ArrayList<>()).add(id);
         });
         return byMissingCount;
     }
@@ -54,31 +56,63 @@ public record ClusterStatus(ClusterTopology topology, Health health, String lead
         Set<String> shown = new HashSet<>();
         failure.ifPresent(reason -> add(found, "The masters are unreachable: " + reason, true));
         long single = topology.volumes().collect(Collectors.groupingBy(VolumeRow::id)).values().stream()
-                .filter(rows -> rows.size() == 1 && rows.getFirst().requiredReplicas() > 1).count();
+                .filter(rows -> rows.size() == 1 && rows.getFirst().requiredReplicas() > 1)
+                .count();
         boolean isPaused = health.instructions().getPausedEpochSeconds() != 0;
         if (single > 0) {
-            add(found, single + (single == 1 ? " volume has only one replica left" : " volumes have only one replica left") + "; a disk failure would cause data loss" + (isPaused ? "" : ". Missing replicas are recreated automatically as soon as there is free capacity"), true);
+            add(
+                    found,
+                    single + (single == 1 ? " volume has only one replica left" : " volumes have only one replica left")
+                            + "; a disk failure would cause data loss"
+                            + (isPaused
+                                    ? ""
+                                    : ". Missing replicas are recreated automatically as soon as there is free capacity"),
+                    true);
         }
         if (isPaused) {
             shown.add("repairs have been paused since");
-            found.put("paused", new Problem(Html.of("Repairs were paused at {} by {}, so missing replicas are not being recreated. Resume them on" + " the Repairs page", Amounts.time(Instant.ofEpochSecond(health.instructions().getPausedEpochSeconds())),
-                    health.instructions().getPausedBy()), !underReplicated().isEmpty()));
+            found.put(
+                    "paused",
+                    new Problem(
+                            Html.of(
+                                    "Repairs were paused at {} by {}, so missing replicas are not being recreated. Resume them on"
+                                            + " the Repairs page",
+                                    Amounts.time(Instant.ofEpochSecond(
+                                            health.instructions().getPausedEpochSeconds())),
+                                    health.instructions().getPausedBy()),
+                            !underReplicated().isEmpty()));
         }
         for (DownServer server : health.down()) {
             shown.add(server.toString());
             String volumes = Amounts.count(server.volumes(), "volume");
-            found.put(server.server(),
-                    new Problem(Html.of("Volume server {} has been down since {} and holds {}. Restart it, or check its host" + " and network", server.server(), Amounts.time(Instant.parse(server.since())), volumes), true));
+            found.put(
+                    server.server(),
+                    new Problem(
+                            Html.of(
+                                    "Volume server {} has been down since {} and holds {}. Restart it, or check its host"
+                                            + " and network",
+                                    server.server(),
+                                    Amounts.time(Instant.parse(server.since())),
+                                    volumes),
+                            true));
         }
         for (String problem : health.problems()) {
             if (shown.stream().noneMatch(problem::contains)) add(found, capitalize(problem), false);
         }
-        long degraded = underReplicated().values().stream().mapToLong(List::size).sum() - single;
-        if (degraded > 0) add(found, degraded + (degraded == 1 ? " volume is under-replicated" : " volumes are under-replicated")
-                + (isPaused ? "" : "; automatic repair will start shortly"),
-                false);
-        if (topology.usage().isEmpty()) add(found, "No volume servers are connected; reads and writes are unavailable", true);
-        return found.values().stream().sorted((one, other) -> Boolean.compare(other.isSevere, one.isSevere)).toList();
+        long degraded =
+                underReplicated().values().stream().mapToLong(List::size).sum() - single;
+        if (degraded > 0)
+            add(
+                    found,
+                    degraded
+                            + (degraded == 1 ? " volume is under-replicated" : " volumes are under-replicated")
+                            + (isPaused ? "" : "; automatic repair will start shortly"),
+                    false);
+        if (topology.usage().isEmpty())
+            add(found, "No volume servers are connected; reads and writes are unavailable", true);
+        return found.values().stream()
+                .sorted((one, other) -> Boolean.compare(other.isSevere, one.isSevere))
+                .toList();
     }
 
     private static void add(Map<String, Problem> problems, String text, boolean isSevere) {

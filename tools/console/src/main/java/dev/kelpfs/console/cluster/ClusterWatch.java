@@ -8,7 +8,6 @@ import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.VolumeServerRpc;
 import dev.kelpfs.shell.cluster.Health;
 import dev.kelpfs.shell.topology.ClusterTopology;
-import dev.kelpfs.shell.topology.NodeView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +30,7 @@ public final class ClusterWatch {
     private static final Duration IDLE_MIN_TTL = Duration.ofMinutes(1);
     /** Cache TTL as a multiple of the call's latency, with and without active viewers. */
     private static final int TTL_FACTOR = 5;
+
     private static final int IDLE_TTL_FACTOR = 100;
     private static final Duration STATES_TTL = Duration.ofMinutes(1);
 
@@ -45,6 +45,7 @@ public final class ClusterWatch {
     private volatile boolean isStale;
     /** Latency of the last refresh. */
     private volatile Duration latency = Duration.ZERO;
+
     private volatile Map<String, Long> sizes = Map.of();
     private final AtomicLong statesNanos = new AtomicLong();
     private final AtomicBoolean hasStates = new AtomicBoolean();
@@ -62,11 +63,13 @@ public final class ClusterWatch {
      */
     public ClusterStatus view() {
         ClusterStatus cached = last;
-        if (cached != null && !isStale && isFresh(refreshedNanos, cacheTtl(latency, MIN_TTL, TTL_FACTOR))) return cached;
+        if (cached != null && !isStale && isFresh(refreshedNanos, cacheTtl(latency, MIN_TTL, TTL_FACTOR)))
+            return cached;
         refreshLock.lock();
         try {
             cached = last;
-            if (cached != null && !isStale && isFresh(refreshedNanos, cacheTtl(latency, MIN_TTL, TTL_FACTOR))) return cached;
+            if (cached != null && !isStale && isFresh(refreshedNanos, cacheTtl(latency, MIN_TTL, TTL_FACTOR)))
+                return cached;
             isStale = false;
             long startNanos = environment.ticker().nanos();
             ClusterStatus now = fetch(cached);
@@ -74,7 +77,9 @@ public final class ClusterWatch {
             latency = now.failure().isEmpty() ? environment.ticker().since(startNanos) : Duration.ZERO;
             last = now;
             if (now.failure().isEmpty()) sizes = Sizes.byCollection(now.topology());
-            now.topology().nodes().forEach(node -> stored.put(node.id(), node.sums().size()));
+            now.topology()
+                    .nodes()
+                    .forEach(node -> stored.put(node.id(), node.sums().size()));
             for (var listener : listeners) listener.accept(Optional.ofNullable(cached), now);
             refreshedNanos = environment.ticker().nanos();
             return now;
@@ -116,7 +121,11 @@ public final class ClusterWatch {
     private ClusterStatus fetch(@Nullable ClusterStatus cached) {
         try {
             ClusterTopology topology = ClusterTopology.fetch(masters);
-            return new ClusterStatus(topology, Health.fetch(masters), masters.leader().http(), environment.clock().instant(),
+            return new ClusterStatus(
+                    topology,
+                    Health.fetch(masters),
+                    masters.leader().http(),
+                    environment.clock().instant(),
                     Optional.empty());
         } catch (ServerCallException failed) {
             String reason = String.valueOf(failed.getMessage());
@@ -147,8 +156,12 @@ public final class ClusterWatch {
     public void measure(double[] row) {
         try {
             ClusterStatus cached = last;
-            ClusterStatus now = cached != null && isFresh(refreshedNanos, cacheTtl(latency, IDLE_MIN_TTL, IDLE_TTL_FACTOR)) ? cached : view();
-            row[ChartMetric.STORED_BYTES.ordinal()] = now.topology().nodes().mapToLong(node -> node.sums().size()).sum();
+            ClusterStatus now =
+                    cached != null && isFresh(refreshedNanos, cacheTtl(latency, IDLE_MIN_TTL, IDLE_TTL_FACTOR))
+                            ? cached
+                            : view();
+            row[ChartMetric.STORED_BYTES.ordinal()] =
+                    now.topology().nodes().mapToLong(node -> node.sums().size()).sum();
             if (!hasStates.get() || !isFresh(statesNanos.get(), STATES_TTL)) refreshServers();
             servers.space().ifPresent(disks -> row[ChartMetric.FREE_BYTES.ordinal()] = disks.free());
         } catch (HttpException unreachable) {

@@ -4,8 +4,8 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
@@ -37,7 +37,8 @@ public final class FlagsPage {
 
     /** Returns a link to a server's flags page. */
     static Html link(String server) {
-        return Html.of("<a href=\"{}\" title=\"Version and flags\">{}</a>", PageLinks.to(PATH, "server", server), server);
+        return Html.of(
+                "<a href=\"{}\" title=\"Version and flags\">{}</a>", PageLinks.to(PATH, "server", server), server);
     }
 
     private Response show(PageContext context) {
@@ -45,20 +46,45 @@ public final class FlagsPage {
         ServerFlags server = ServerFlags.fetch(channels, resolveMember(name));
         String title = "Configuration of " + name;
         if (!server.error().isEmpty()) {
-            return context.show(title, "cluster.ps -flags", Html.of("<p class=\"empty\">Flags are unavailable: {}.</p>", server.error()));
+            return context.show(
+                    title,
+                    "cluster.ps -flags",
+                    Html.of("<p class=\"empty\">Flags are unavailable: {}.</p>", server.error()));
         }
-        List<Html> changed = server.flags().stream().filter(ProcessFlags.Value::isChanged).map(FlagsPage::row).toList();
-        List<Html> others = server.flags().stream().filter(flag -> !flag.isChanged()).map(FlagsPage::row).toList();
-        return context.show(title, "cluster.ps -flags", Html.of("""
+        List<Html> changed = server.flags().stream()
+                .filter(ProcessFlags.Value::isChanged)
+                .map(FlagsPage::row)
+                .toList();
+        List<Html> others = server.flags().stream()
+                .filter(flag -> !flag.isChanged())
+                .map(FlagsPage::row)
+                .toList();
+        return context.show(
+                title,
+                "cluster.ps -flags",
+                Html.of(
+                        """
                 <p>{}</p>
                 {}
                 <details><summary>{}</summary>{}</details>
-                """, server.command().isEmpty() ? Html.of("Embedded in another application.")
-                        : Html.of("Started with <code>weed {}</code>, version {}.", server.command(), server.version()),
-                Table.of("Non-default flags", List.of("Flag", "Value", "Source", "Default"), changed,
-                        "All flags are at their default values."),
-                "Flags at default values (" + others.size() + ")",
-                Table.of("Flags at default values", List.of("Flag", "Value", "Source", "Default"), others, "None.")));
+                """,
+                        server.command().isEmpty()
+                                ? Html.of("Embedded in another application.")
+                                : Html.of(
+                                        "Started with <code>weed {}</code>, version {}.",
+                                        server.command(),
+                                        server.version()),
+                        Table.of(
+                                "Non-default flags",
+                                List.of("Flag", "Value", "Source", "Default"),
+                                changed,
+                                "All flags are at their default values."),
+                        "Flags at default values (" + others.size() + ")",
+                        Table.of(
+                                "Flags at default values",
+                                List.of("Flag", "Value", "Source", "Default"),
+                                others,
+                                "None.")));
     }
 
     /**
@@ -66,14 +92,21 @@ public final class FlagsPage {
      */
     private ServerAddress resolveMember(String name) {
         try {
-            return Members.allServers(masters, cluster.view().topology(), "").stream().filter(server -> server.http().equals(name))
-                    .findFirst().orElseThrow(() -> new HttpException(404, "server " + name + " is not connected"));
+            return Members.allServers(masters, cluster.view().topology(), "").stream()
+                    .filter(server -> server.http().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new HttpException(404, "server " + name + " is not connected"));
         } catch (ServerCallException unreachable) {
             throw new HttpException(503, String.valueOf(unreachable.getMessage()));
         }
     }
 
     private static Html row(ProcessFlags.Value flag) {
-        return Html.of("<tr><th scope=\"row\"><code>-{}</code><td>{}<td>{}<td>{}", flag.name(), flag.value(), flag.origin(), flag.usual());
+        return Html.of(
+                "<tr><th scope=\"row\"><code>-{}</code><td>{}<td>{}<td>{}",
+                flag.name(),
+                flag.value(),
+                flag.origin(),
+                flag.usual());
     }
 }

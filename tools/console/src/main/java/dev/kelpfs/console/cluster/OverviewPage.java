@@ -36,18 +36,37 @@ public final class OverviewPage {
         ClusterStatus view = cluster.view();
         Span span = context.parameter("span").equals("day") ? Span.DAY : Span.HOUR;
         List<HistoryRow> rows = history.rows(span);
-        return context.show("Overview", "cluster.check", Html.of("""
+        return context.show(
+                "Overview",
+                "cluster.check",
+                Html.of(
+                        """
                 {}
                 {}
                 <section><div class="head"><h2>Requests</h2><nav aria-label="Time range"><ul class="choice">
                 <li><a href="./"{}>1 hour</a><li>
                 <a href="?span=day"{}>24 hours</a></ul></nav></div>
                 <div class="charts">{}{}</div></section>
-                """, health(view), capacity(), current(span == Span.HOUR), current(span == Span.DAY),
-                Chart.of("Requests per second", span, rows, List.of(new Chart.Line(ChartMetric.READS, "reads"),
-                        new Chart.Line(ChartMetric.WRITES, "writes"), new Chart.Line(ChartMetric.ERRORS, "errors"))),
-                Chart.of("Latency (ms)", span, rows, List.of(new Chart.Line(ChartMetric.P50_MILLIS, "p50"),
-                        new Chart.Line(ChartMetric.P99_MILLIS, "p99")))));
+                """,
+                        health(view),
+                        capacity(),
+                        current(span == Span.HOUR),
+                        current(span == Span.DAY),
+                        Chart.of(
+                                "Requests per second",
+                                span,
+                                rows,
+                                List.of(
+                                        new Chart.Line(ChartMetric.READS, "reads"),
+                                        new Chart.Line(ChartMetric.WRITES, "writes"),
+                                        new Chart.Line(ChartMetric.ERRORS, "errors"))),
+                        Chart.of(
+                                "Latency (ms)",
+                                span,
+                                rows,
+                                List.of(
+                                        new Chart.Line(ChartMetric.P50_MILLIS, "p50"),
+                                        new Chart.Line(ChartMetric.P99_MILLIS, "p99")))));
     }
 
     private static Html current(boolean isCurrent) {
@@ -59,17 +78,21 @@ public final class OverviewPage {
         long servers = view.topology().nodes().count();
         if (problems.isEmpty()) {
             return Html.of("""
-                    <section class="health good"><h2>Healthy</h2><p>{} online, and all volumes are fully replicated.</p></section>""",
-                    Amounts.count(servers, "volume server") + (servers == 1 ? " is" : " are"));
+                    <section class="health good"><h2>Healthy</h2><p>{} online, and all volumes are fully replicated.</p></section>""", Amounts.count(servers, "volume server") + (servers == 1 ? " is" : " are"));
         }
         boolean isSevere = problems.getFirst().isSevere();
-        return Html.of("""
+        return Html.of(
+                """
                 <section class="health {}"><h2>{}</h2><ul>{}</ul>
                 <p><a class="button" href="servers">View servers</a>{}</p></section>
-                """, isSevere ? "bad" : "fair", problems.size() == 1 ? "Degraded: 1 issue" : "Degraded: " + problems.size() + " issues",
+                """,
+                isSevere ? "bad" : "fair",
+                problems.size() == 1 ? "Degraded: 1 issue" : "Degraded: " + problems.size() + " issues",
                 Html.join(problems.stream().map(problem -> Html.of("<li>{}.", problem.text()))),
-                Html.of(" <a class=\"button\" href=\"volumes?state=FEW\">View volumes</a> <a class=\"button\"" + " href=\"repairs\">View repairs</a>").when(!view.underReplicated().isEmpty()
-                        || view.health().instructions().getPausedEpochSeconds() != 0));
+                Html.of(" <a class=\"button\" href=\"volumes?state=FEW\">View volumes</a> <a class=\"button\""
+                                + " href=\"repairs\">View repairs</a>")
+                        .when(!view.underReplicated().isEmpty()
+                                || view.health().instructions().getPausedEpochSeconds() != 0));
     }
 
     private Html capacity() {
@@ -78,12 +101,20 @@ public final class OverviewPage {
         ServerStates.Space disks = space.get();
         Optional<FillRate> growth = FillRate.of(history.rows(Span.QUARTER));
         long used = PERCENT * disks.used() / disks.all();
-        return Html.of("""
+        return Html.of(
+                """
                 <section class="room"><h2>Capacity</h2>
                 <meter min="0" max="100" high="85" value="{}" aria-label="{}% used"></meter>
                 <p><strong>{} free</strong> of {}{}</p></section>
-                """, used, used, Amounts.size(disks.free()), Amounts.size(disks.all()),
-                growth.map(now -> Html.of(" · growing by {} per day · <strong>full in about {}</strong>", Amounts.bytes((long) now.bytesPerDay()),
-                        Amounts.span(now.untilFull()))).orElse(Html.NONE));
+                """,
+                used,
+                used,
+                Amounts.size(disks.free()),
+                Amounts.size(disks.all()),
+                growth.map(now -> Html.of(
+                                " · growing by {} per day · <strong>full in about {}</strong>",
+                                Amounts.bytes((long) now.bytesPerDay()),
+                                Amounts.span(now.untilFull())))
+                        .orElse(Html.NONE));
     }
 }

@@ -42,15 +42,21 @@ final class ServerStates {
     void refresh(List<NodeView> nodes) {
         Map<String, VolumeServerStatusResponse> responses = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (NodeView node : nodes) node.server().ifPresent(server -> threads.execute(() -> refresh(node.id(), server, responses)));
+            for (NodeView node : nodes)
+                node.server().ifPresent(server -> threads.execute(() -> refresh(node.id(), server, responses)));
         }
         byNode = Map.copyOf(responses);
     }
 
     private void refresh(String node, ServerAddress server, Map<String, VolumeServerStatusResponse> responses) {
         try {
-            responses.put(node, volumeServers.send("disk status request", server, TIMEOUT,
-                    stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance())));
+            responses.put(
+                    node,
+                    volumeServers.send(
+                            "disk status request",
+                            server,
+                            TIMEOUT,
+                            stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance())));
         } catch (ServerCallException unreachable) {
             // It is included again once it responds.
         }
@@ -74,7 +80,8 @@ final class ServerStates {
 
     /** Returns the space of one server, or empty if it has not responded. */
     Optional<Space> space(String node) {
-        return of(node).map(state -> sum(disks(node, state.getDiskStatusesList()))).filter(space -> space.all() > 0);
+        return of(node).map(state -> sum(disks(node, state.getDiskStatusesList())))
+                .filter(space -> space.all() > 0);
     }
 
     /** Deduplicates disks: servers or directories on the same file system count as one disk. */
@@ -82,15 +89,20 @@ final class ServerStates {
         Set<DiskStatus> disks = new HashSet<>();
         String host = node.replaceFirst(":[0-9]+$", "");
         for (DiskStatus disk : directories) {
-            disks.add(DiskStatus.newBuilder().setAll(disk.getAll()).setDir(host).setDiskType(disk.getDiskType())
-                    .setFree(disk.getFree() >> FREE_BITS).build());
+            disks.add(DiskStatus.newBuilder()
+                    .setAll(disk.getAll())
+                    .setDir(host)
+                    .setDiskType(disk.getDiskType())
+                    .setFree(disk.getFree() >> FREE_BITS)
+                    .build());
         }
         return disks;
     }
 
     private static Space sum(Collection<DiskStatus> disks) {
         long all = disks.stream().mapToLong(DiskStatus::getAll).sum();
-        long free = disks.stream().mapToLong(disk -> disk.getFree() << FREE_BITS).sum();
+        long free =
+                disks.stream().mapToLong(disk -> disk.getFree() << FREE_BITS).sum();
         return new Space(all - free, free);
     }
 }

@@ -3,8 +3,8 @@ package dev.kelpfs.console.cluster;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
-import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.login.LoginSession;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.work.JobPages;
@@ -46,16 +46,38 @@ public final class ServersPage {
         for (DownServer down : view.health().down()) rows.add(down(context.session(), down));
         for (DataCenterView center : view.topology().dataCenters()) {
             for (RackView rack : center.racks()) {
-                for (NodeView node : rack.nodes()) rows.add(up(context.session(), center.id() + " / " + rack.id(), node));
+                for (NodeView node : rack.nodes())
+                    rows.add(up(context.session(), center.id() + " / " + rack.id(), node));
             }
         }
-        return context.show("Servers", "cluster.ps", Html.of("""
+        return context.show(
+                "Servers",
+                "cluster.ps",
+                Html.of(
+                        """
                 {}
                 <section><h2>Other servers</h2>{}{}</section>
-                """, Table.of("Volume servers", List.of("Volume server", "Status", "Data center / rack", "#Volumes", "#Used", "Disk", "Version",
-                        "-Actions"), rows, "No volume servers are connected."),
-                Table.of("Other servers", List.of("Server", "Role", "Version", "Online since"), others(view), "No other servers."),
-                JobPages.button("transfer", "Transfer leadership").when(context.session().may(Permission.CONFIGURE))));
+                """,
+                        Table.of(
+                                "Volume servers",
+                                List.of(
+                                        "Volume server",
+                                        "Status",
+                                        "Data center / rack",
+                                        "#Volumes",
+                                        "#Used",
+                                        "Disk",
+                                        "Version",
+                                        "-Actions"),
+                                rows,
+                                "No volume servers are connected."),
+                        Table.of(
+                                "Other servers",
+                                List.of("Server", "Role", "Version", "Online since"),
+                                others(view),
+                                "No other servers."),
+                        JobPages.button("transfer", "Transfer leadership")
+                                .when(context.session().may(Permission.CONFIGURE))));
     }
 
     private List<Html> others(ClusterStatus view) {
@@ -63,30 +85,45 @@ public final class ServersPage {
         try {
             for (ServerAddress master : Members.masters(masters)) {
                 boolean isLeader = master.http().equals(view.leader());
-                rows.add(Html.of("<tr><th scope=\"row\">{}<td>Master{}<td>{}<td>", FlagsPage.link(master.http()),
+                rows.add(Html.of(
+                        "<tr><th scope=\"row\">{}<td>Master{}<td>{}<td>",
+                        FlagsPage.link(master.http()),
                         isLeader ? Html.of(", {}", Table.state("good", "Leader")) : Html.NONE,
                         version(view.health().versions().getOrDefault(master.http(), ""))));
             }
             for (String kind : List.of("filer", "s3")) {
                 for (Members.Member member : Members.of(masters, kind, "")) {
-                    rows.add(Html.of("<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}",
+                    rows.add(Html.of(
+                            "<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}",
                             FlagsPage.link(ServerAddress.parse(member.address()).http()),
-                            KINDS.getOrDefault(kind, kind), version(member.version()),
+                            KINDS.getOrDefault(kind, kind),
+                            version(member.version()),
                             member.createdAt().isEmpty() ? "" : Amounts.time(Instant.parse(member.createdAt()))));
                 }
             }
         } catch (ServerCallException | IllegalArgumentException unreachable) {
-            rows.add(Html.of("<tr><th scope=\"row\">{}<td colspan=\"3\">{}", view.leader(), String.valueOf(unreachable.getMessage())));
+            rows.add(Html.of(
+                    "<tr><th scope=\"row\">{}<td colspan=\"3\">{}",
+                    view.leader(),
+                    String.valueOf(unreachable.getMessage())));
         }
         return rows;
     }
 
     private Html down(LoginSession session, DownServer server) {
-        return Html.of("""
+        return Html.of(
+                """
                 <tr class="down"><th scope="row">{}<td><span class="state bad">Down</span> since {}<td>{} / {}<td
                 class="number">{}<td class="number">{}<td><td><td>{}
-                """, server.server(), Amounts.time(Instant.parse(server.since())), server.dataCenter(), server.rack(), server.volumes(),
-                cluster.lastStored(server.server()).isPresent() ? Amounts.size(cluster.lastStored(server.server()).getAsLong()) : "–",
+                """,
+                server.server(),
+                Amounts.time(Instant.parse(server.since())),
+                server.dataCenter(),
+                server.rack(),
+                server.volumes(),
+                cluster.lastStored(server.server()).isPresent()
+                        ? Amounts.size(cluster.lastStored(server.server()).getAsLong())
+                        : "–",
                 menu("Decommission", JobPages.button("forget", "Remove from cluster", "server", server.server()))
                         .when(session.may(Permission.CONFIGURE)));
     }
@@ -94,18 +131,31 @@ public final class ServersPage {
     private Html up(LoginSession session, String location, NodeView node) {
         ServerStates servers = cluster.servers();
         Optional<VolumeServerStatusResponse> state = servers.of(node.id());
-        long volumes = node.disks().stream().mapToLong(disk -> disk.volumes().size() + disk.ecVolumes().size()).sum();
-        return Html.of("""
+        long volumes = node.disks().stream()
+                .mapToLong(disk -> disk.volumes().size() + disk.ecVolumes().size())
+                .sum();
+        return Html.of(
+                """
                 <tr><th scope="row">{}<td>{}<td>{}<td class="number">{}<td class="number">{}<td>{}<td>{}<td>{}""",
                 node.server().map(server -> FlagsPage.link(server.http())).orElse(Html.of("{}", node.id())),
-                state.filter(reported -> reported.getState().getMaintenance()).isPresent() ? Table.state("fair", "Maintenance")
-                        : Table.state("good", "Online"), location, volumes, Amounts.size(node.sums().size()),
+                state.filter(reported -> reported.getState().getMaintenance()).isPresent()
+                        ? Table.state("fair", "Maintenance")
+                        : Table.state("good", "Online"),
+                location,
+                volumes,
+                Amounts.size(node.sums().size()),
                 servers.space(node.id()).map(ServersPage::disk).orElse(Html.of("–")),
                 state.map(reported -> version(reported.getVersion())).orElse("–"),
-                menu("Maintenance", Html.of("{}{}{}",
-                        JobPages.button("maintenance-on", "Enter maintenance mode", "server", node.id()),
-                        JobPages.button("maintenance-off", "Exit maintenance mode", "server", node.id()),
-                        JobPages.button("evacuate", "Evacuate volumes", "server", node.id()))).when(session.may(Permission.CONFIGURE)));
+                menu(
+                                "Maintenance",
+                                Html.of(
+                                        "{}{}{}",
+                                        JobPages.button(
+                                                "maintenance-on", "Enter maintenance mode", "server", node.id()),
+                                        JobPages.button(
+                                                "maintenance-off", "Exit maintenance mode", "server", node.id()),
+                                        JobPages.button("evacuate", "Evacuate volumes", "server", node.id())))
+                        .when(session.may(Permission.CONFIGURE)));
     }
 
     /** Extracts the Kelp version; Kelp servers also report the SeaweedFS version that they are compatible with. */
@@ -114,10 +164,15 @@ public final class ServersPage {
     }
 
     private static Html disk(ServerStates.Space space) {
-        return Html.of("""
+        return Html.of(
+                """
                 <meter min="0" max="{}" high="{}" value="{}" aria-label="{} used"></meter> <span class="whole">{} free</span>
-                """, space.all(),
-                space.all() / 100 * 85, space.used(), Amounts.bytes(space.used()), Amounts.size(space.free()));
+                """,
+                space.all(),
+                space.all() / 100 * 85,
+                space.used(),
+                Amounts.bytes(space.used()),
+                Amounts.size(space.free()));
     }
 
     private static Html menu(String title, Html actions) {

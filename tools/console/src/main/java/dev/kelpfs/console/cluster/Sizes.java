@@ -32,7 +32,8 @@ public final class Sizes {
         });
         topology.ecVolumes().forEach(volume -> {
             for (int i = 0; i < volume.sizes().size(); i++) {
-                if (volume.shards().get(i) < DATA_SHARDS) sizes.merge(volume.collection(), volume.sizes().get(i), Long::sum);
+                if (volume.shards().get(i) < DATA_SHARDS)
+                    sizes.merge(volume.collection(), volume.sizes().get(i), Long::sum);
             }
         });
         return sizes;

@@ -5,16 +5,16 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.notification.DeliveryStatus;
-import dev.kelpfs.sync.follow.ReportFiles;
 import dev.kelpfs.sync.follow.DesiredState;
+import dev.kelpfs.sync.follow.ReportFiles;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
@@ -44,7 +44,9 @@ public final class ReplicationPage {
     }
 
     public List<Page> all() {
-        return List.of(Page.of("copies", "Replication", Permission.READ, this::show), Page.of("copy-change", "", Permission.REPAIR, this::change));
+        return List.of(
+                Page.of("copies", "Replication", Permission.READ, this::show),
+                Page.of("copy-change", "", Permission.REPAIR, this::change));
     }
 
     private Response show(PageContext context) throws IOException {
@@ -55,23 +57,50 @@ public final class ReplicationPage {
                 return rows.size() < MAX_ROWS;
             });
         }
-        return context.show("Replication", "s3.events", Html.of("""
+        return context.show(
+                "Replication",
+                "s3.events",
+                Html.of(
+                        """
                 <p>Outbound replication by <code>weed filer.sync</code>, <code>filer.backup</code>
                 and remote storage mounts.</p>{}
                 <section><h2>Event notification destinations</h2>{}</section>
-                """, Table.of("Replication jobs", List.of("Source", "Destination", "Status", "#Lag", "#Pending", "#Replicated", "-Actions"), rows,
-                        "No replication jobs. To set one up, see weed help filer.sync and weed help" + " filer.backup."),
-                Table.of("Event notification destinations", List.of("Name", "Type", "Endpoint", "Status", "#Lag"),
-                        DeliveryStatus.all(files, MAX_ROWS).stream().map(ReplicationPage::row).toList(),
-                        "No event destinations. Add one with s3.events in weed shell.")));
+                """,
+                        Table.of(
+                                "Replication jobs",
+                                List.of(
+                                        "Source",
+                                        "Destination",
+                                        "Status",
+                                        "#Lag",
+                                        "#Pending",
+                                        "#Replicated",
+                                        "-Actions"),
+                                rows,
+                                "No replication jobs. To set one up, see weed help filer.sync and weed help"
+                                        + " filer.backup."),
+                        Table.of(
+                                "Event notification destinations",
+                                List.of("Name", "Type", "Endpoint", "Status", "#Lag"),
+                                DeliveryStatus.all(files, MAX_ROWS).stream()
+                                        .map(ReplicationPage::row)
+                                        .toList(),
+                                "No event destinations. Add one with s3.events in weed shell.")));
     }
 
     private static Html row(DeliveryStatus target) {
-        boolean isLagging = target.behind().filter(lag -> lag.compareTo(LAG_THRESHOLD) > 0).isPresent();
-        Html state = target.problem().isEmpty() ? isLagging ? Table.state("fair", "Lagging") : Table.state("good", "Up to date")
+        boolean isLagging =
+                target.behind().filter(lag -> lag.compareTo(LAG_THRESHOLD) > 0).isPresent();
+        Html state = target.problem().isEmpty()
+                ? isLagging ? Table.state("fair", "Lagging") : Table.state("good", "Up to date")
                 : Html.of("{}: {}", Table.state("bad", "Stalled"), target.problem());
-        return Html.of("<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}<td class=\"number\">{}", target.target(), target.kind(), target.place(),
-                state, target.behind().map(Amounts::span).orElse("–"));
+        return Html.of(
+                "<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}<td class=\"number\">{}",
+                target.target(),
+                target.kind(),
+                target.place(),
+                state,
+                target.behind().map(Amounts::span).orElse("–"));
     }
 
     private static Html row(Entry entry, PageContext context) {
@@ -85,18 +114,27 @@ public final class ReplicationPage {
         Duration reportAge = Duration.between(reported, context.now());
         Duration lag = Duration.ofSeconds(status.path("lagSeconds").asLong(0));
         boolean mayRepair = context.session().may(Permission.REPAIR);
-        return Html.of("<tr><th scope=\"row\">{}{}<td class=\"says\">{}<td class=\"says\">{}{}<td class=\"number\">{}"
-                + "<td class=\"number\">{}<td class=\"number\">{}<td>{}",
-                status.path("source").asString(""), status.path("source").asString("").startsWith("/") ? "" : status.path("directory")
-                .asString(""), status.path("target").asString(""),
-                state(status, reportAge, lag, mayRepair), skips(entry.getName(), status).when(mayRepair), Amounts.span(lag),
-                Amounts.grouped(status.path("pending").asLong(0)), Amounts.grouped(status.path("applied").asLong(0)),
+        return Html.of(
+                "<tr><th scope=\"row\">{}{}<td class=\"says\">{}<td class=\"says\">{}{}<td class=\"number\">{}"
+                        + "<td class=\"number\">{}<td class=\"number\">{}<td>{}",
+                status.path("source").asString(""),
+                status.path("source").asString("").startsWith("/")
+                        ? ""
+                        : status.path("directory").asString(""),
+                status.path("target").asString(""),
+                state(status, reportAge, lag, mayRepair),
+                skips(entry.getName(), status).when(mayRepair),
+                Amounts.span(lag),
+                Amounts.grouped(status.path("pending").asLong(0)),
+                Amounts.grouped(status.path("applied").asLong(0)),
                 actions(entry.getName(), status, reportAge).when(mayRepair));
     }
 
     private static Html actions(String name, JsonNode status, Duration reportAge) {
-        Html forget = Html.of("<button name=\"to\" value=\"forget\">Remove</button>").when(reportAge.compareTo(STALE_AFTER) > 0);
-        Html retry = Html.of("<button name=\"to\" value=\"retry\">Retry</button>").when(status.path("failedPaths").asLong(0) > 0);
+        Html forget = Html.of("<button name=\"to\" value=\"forget\">Remove</button>")
+                .when(reportAge.compareTo(STALE_AFTER) > 0);
+        Html retry = Html.of("<button name=\"to\" value=\"retry\">Retry</button>")
+                .when(status.path("failedPaths").asLong(0) > 0);
         boolean isPaused = status.path("paused").asBoolean(false);
         return Html.of("""
                 <form method="post" action="copy-change" class="line tight"><input type="hidden" name="copy" value="{}">
@@ -109,45 +147,66 @@ public final class ReplicationPage {
         List<Html> forms = new ArrayList<>();
         for (JsonNode failure : status.path("failures")) {
             String path = failure.path("path").asString("");
-            forms.add(Html.of("""
+            forms.add(Html.of(
+                    """
                     <form method="post" action="copy-change" class="stack"><input type="hidden" name="copy" value="{}">
                     <input type="hidden" name="path" value="{}"><p>{}: {}</p>
                     <p><button name="to" value="skip">Skip until next change</button></p></form>
-                    """, name, PageLinks.field(path), path, failure.path("reason").asString("")));
+                    """,
+                    name,
+                    PageLinks.field(path),
+                    path,
+                    failure.path("reason").asString("")));
         }
-        return Html.of("<details class=\"menu\"><summary>Failed paths</summary>{}</details>", Html.join(forms)).when(!forms.isEmpty());
+        return Html.of("<details class=\"menu\"><summary>Failed paths</summary>{}</details>", Html.join(forms))
+                .when(!forms.isEmpty());
     }
 
     private Response change(PageContext context) throws IOException {
         String name = context.required("copy");
         String to = context.required("to");
         EntryPath report = ReportFiles.DIRECTORY.child(name);
-        if (!name.endsWith(ReportFiles.SUFFIX) || files.find(report).isEmpty()) throw new HttpException(404, "replication job " + name + " not found");
+        if (!name.endsWith(ReportFiles.SUFFIX) || files.find(report).isEmpty())
+            throw new HttpException(404, "replication job " + name + " not found");
         EntryPath path = DesiredState.path(name);
-        DesiredState before = files.find(path).map(Entry::getContent).map(DesiredState::parse).orElse(DesiredState.DEFAULT);
+        DesiredState before =
+                files.find(path).map(Entry::getContent).map(DesiredState::parse).orElse(DesiredState.DEFAULT);
         context.audit("replication job " + name + ": " + to);
         switch (to) {
             case "pause" -> store(path, new DesiredState(true, before.retried(), before.skipped()), context.now());
             case "continue" -> store(path, new DesiredState(false, before.retried(), before.skipped()), context.now());
-            case "retry" -> store(path, new DesiredState(before.isPaused(), context.now(), before.skipped()), context.now());
+            case "retry" ->
+                store(path, new DesiredState(before.isPaused(), context.now(), before.skipped()), context.now());
             case "skip" -> {
                 String failed = PageLinks.key(context.required("path"));
                 context.audit("replication job " + name + ": skip " + failed);
                 store(path, before.skipping(failed, context.now()), context.now());
             }
-            case "forget" -> files.change(List.of(report, path), changes -> {
-                changes.delete(report);
-                if (changes.find(path).isPresent()) changes.delete(path);
-                return path;
-            });
-            default -> throw new HttpException(400, "the action must be pause, continue, retry, skip or forget, got " + to);
+            case "forget" ->
+                files.change(List.of(report, path), changes -> {
+                    changes.delete(report);
+                    if (changes.find(path).isPresent()) changes.delete(path);
+                    return path;
+                });
+            default ->
+                throw new HttpException(400, "the action must be pause, continue, retry, skip or forget, got " + to);
         }
-        return context.done(to.equals("forget") ? "Replication job removed. It will reappear if it runs again." : "Request submitted. The replication job will apply it within a few seconds.", "copies");
+        return context.done(
+                to.equals("forget")
+                        ? "Replication job removed. It will reappear if it runs again."
+                        : "Request submitted. The replication job will apply it within a few seconds.",
+                "copies");
     }
 
     private void store(EntryPath path, DesiredState desired, Instant now) throws IOException {
-        Entry entry = Entry.newBuilder().setContent(desired.content()).setAttributes(FuseAttributes.newBuilder().setFileMode(FILE_MODE)
-                .setMtime(now.getEpochSecond()).setCrtime(now.getEpochSecond()).setFileSize(desired.content().size())).build();
+        Entry entry = Entry.newBuilder()
+                .setContent(desired.content())
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(FILE_MODE)
+                        .setMtime(now.getEpochSecond())
+                        .setCrtime(now.getEpochSecond())
+                        .setFileSize(desired.content().size()))
+                .build();
         files.change(List.of(path), changes -> {
             changes.put(path, entry);
             return path;
@@ -168,8 +227,13 @@ public final class ReplicationPage {
         if (failed > 0) {
             JsonNode first = status.path("failures").path(0);
             Html count = Table.state("fair", Amounts.count(failed, "path") + " failed");
-            return hasMenu && !first.isMissingNode() ? count : Html.of("{}, including {}: {}", count,
-                    first.path("path").asString(""), first.path("reason").asString(""));
+            return hasMenu && !first.isMissingNode()
+                    ? count
+                    : Html.of(
+                            "{}, including {}: {}",
+                            count,
+                            first.path("path").asString(""),
+                            first.path("reason").asString(""));
         }
         return lag.compareTo(LAG_THRESHOLD) > 0 ? Table.state("fair", "Lagging") : Table.state("good", "Up to date");
     }

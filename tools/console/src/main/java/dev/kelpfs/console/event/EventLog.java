@@ -38,7 +38,8 @@ public final class EventLog {
 
     /** Stores an event. A filer failure is only logged, because the event has already happened. */
     public void add(Event event) {
-        String line = (event.who().isEmpty() ? "" : event.who() + " from " + event.from() + ": ") + event.what()
+        String line = (event.who().isEmpty() ? "" : event.who() + " from " + event.from() + ": ")
+                + event.what()
                 + (event.result().isEmpty() ? "" : ": " + event.result());
         // Names and policies may contain line breaks, which must not be able to forge log lines.
         LOG.info("{}", line.replaceAll("\\R\\s*", " "));
@@ -53,7 +54,8 @@ public final class EventLog {
             boolean isDue = event.time().isAfter(last.plus(PURGE_INTERVAL));
             if (isDue && lastPurge.compareAndSet(last, event.time())) purgeExpired(event.time());
         } catch (IOException failed) {
-            LOG.warn("failed to store the event in the filer; it is recorded only in this log: {}", failed.getMessage());
+            LOG.warn(
+                    "failed to store the event in the filer; it is recorded only in this log: {}", failed.getMessage());
         }
     }
 
@@ -67,8 +69,11 @@ public final class EventLog {
         if (files.find(DIRECTORY).isEmpty()) return List.of();
         List<Named> found = new ArrayList<>();
         files.list(DIRECTORY, NameRange.after(after), entry -> {
-            read(entry).filter(event -> (event.who() + " " + event.what()).toLowerCase(java.util.Locale.ROOT)
-                    .contains(filter.toLowerCase(java.util.Locale.ROOT))).ifPresent(event -> found.add(new Named(entry.getName(), event)));
+            read(entry)
+                    .filter(event -> (event.who() + " " + event.what())
+                            .toLowerCase(java.util.Locale.ROOT)
+                            .contains(filter.toLowerCase(java.util.Locale.ROOT)))
+                    .ifPresent(event -> found.add(new Named(entry.getName(), event)));
             return found.size() < limit;
         });
         return found;

@@ -8,8 +8,8 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.shell.event.Event;
 import java.io.IOException;
@@ -28,16 +28,24 @@ public final class EventPages {
     }
 
     public List<Page> all() {
-        return List.of(Page.of("events", "Events", Permission.READ, this::list), Page.of("events.jsonl", "", Permission.READ, this::lines));
+        return List.of(
+                Page.of("events", "Events", Permission.READ, this::list),
+                Page.of("events.jsonl", "", Permission.READ, this::lines));
     }
 
     private Response list(PageContext context) throws IOException {
         String filter = context.parameter("with");
         List<Named> events = log.list(context.parameter("after"), filter, ROWS);
-        Html table = Table.of("Events", List.of("Time", "Event", "User"), events.stream().map(each -> row(each.event())).toList(),
+        Html table = Table.of(
+                "Events",
+                List.of("Time", "Event", "User"),
+                events.stream().map(each -> row(each.event())).toList(),
                 filter.isEmpty() ? "No events yet." : "No matching events.");
-        Html more = events.size() < ROWS ? Html.NONE
-                : Table.more("events?after=" + events.getLast().name() + "&with=" + URLEncoder.encode(filter, UTF_8), "Older events");
+        Html more = events.size() < ROWS
+                ? Html.NONE
+                : Table.more(
+                        "events?after=" + events.getLast().name() + "&with=" + URLEncoder.encode(filter, UTF_8),
+                        "Older events");
         return context.show("Events", "", Html.of("""
                 <form method="get" action="events" class="line"><input type="search" name="with" value="{}"
                 placeholder="Search events" aria-label="Search events">
@@ -48,19 +56,26 @@ public final class EventPages {
 
     private static Html row(Event event) {
         boolean hasFailed = !event.result().isEmpty() && !event.result().equals(Event.DONE);
-        return Html.of("<tr><td>{}<td>{}{}<td>{}", Amounts.time(event.time()), event.what(),
+        return Html.of(
+                "<tr><td>{}<td>{}{}<td>{}",
+                Amounts.time(event.time()),
+                event.what(),
                 hasFailed ? Html.of(" {}", Table.state("bad", "failed: " + event.result())) : Html.NONE,
-                event.who().isEmpty() ? Html.of("<span class=\"quiet\">System</span>") : Html.of("{} <span class=\"quiet\">{}</span>",
-                        event.who(), event.from()));
+                event.who().isEmpty()
+                        ? Html.of("<span class=\"quiet\">System</span>")
+                        : Html.of("{} <span class=\"quiet\">{}</span>", event.who(), event.from()));
     }
 
     private Response lines(PageContext context) {
-        return PageLayout.withSecurityHeaders(Response.of(200)).header("Content-Type", "application/jsonl").header("Cache-Control", "no-store")
+        return PageLayout.withSecurityHeaders(Response.of(200))
+                .header("Content-Type", "application/jsonl")
+                .header("Cache-Control", "no-store")
                 .stream(sink -> {
             String after = "";
             for (int sent = 0; sent < MAX_EXPORT_LINES; sent += ROWS) {
                 List<Named> batch = log.list(after, "", ROWS);
-                for (Named each : batch) sink.write(java.nio.ByteBuffer.wrap((each.event().json() + "\n").getBytes(UTF_8)));
+                for (Named each : batch)
+                    sink.write(java.nio.ByteBuffer.wrap((each.event().json() + "\n").getBytes(UTF_8)));
                 if (batch.size() < ROWS) return;
                 after = batch.getLast().name();
             }

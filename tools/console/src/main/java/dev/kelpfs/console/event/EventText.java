@@ -21,9 +21,12 @@ final class EventText {
     static Event parse(String text) {
         try {
             JsonNode event = JSON.readTree(text);
-            return new Event(Instant.parse(event.path("time").asString("")), event.path("who").asString(""), event.path("from")
-                    .asString(""),
-                    event.path("what").asString(""), event.path("result").asString(""));
+            return new Event(
+                    Instant.parse(event.path("time").asString("")),
+                    event.path("who").asString(""),
+                    event.path("from").asString(""),
+                    event.path("what").asString(""),
+                    event.path("result").asString(""));
         } catch (JacksonException | DateTimeException invalid) {
             throw new IllegalArgumentException("invalid event: " + invalid.getMessage(), invalid);
         }

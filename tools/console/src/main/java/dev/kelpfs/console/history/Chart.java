@@ -34,15 +34,22 @@ public final class Chart {
                     <figure class="chart"><figcaption>{}</figcaption><p class="empty">No data yet. Check back in 30 seconds.</p></figure>
                     """, title);
         }
-        return Html.of("""
+        return Html.of(
+                """
                 <figure class="chart"><figcaption>{}</figcaption>
                 <div class="plot" role="img" aria-label="{}" data-times="{}" data-names="{}" data-step="{}"{}></div>
                 <details><summary>View as table</summary><div class="wide" tabindex="0" role="region" aria-label="{} table"><table>
                 <thead><tr><th scope="col">Time{}</thead><tbody>{}</tbody></table></div></details></figure>
-                """, title, summary(span, rows, lines),
+                """,
+                title,
+                summary(span, rows, lines),
                 rows.stream().map(row -> Long.toString(row.epochSecond())).collect(Collectors.joining(",")),
-                lines.stream().map(Line::name).collect(Collectors.joining(",")), span.stepSeconds, values(rows, lines), title,
-                Html.join(lines.stream().map(line -> Html.of("<th scope=\"col\" class=\"number\">{}", line.name))), table(rows, lines));
+                lines.stream().map(Line::name).collect(Collectors.joining(",")),
+                span.stepSeconds,
+                values(rows, lines),
+                title,
+                Html.join(lines.stream().map(line -> Html.of("<th scope=\"col\" class=\"number\">{}", line.name))),
+                table(rows, lines));
     }
 
     /** Inserts an empty row wherever the console was not running, so that lines do not bridge the gap. */
@@ -63,25 +70,35 @@ public final class Chart {
         StringBuilder attributes = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {
             ChartMetric metric = lines.get(i).metric;
-            attributes.append(" data-line").append(i).append("=\"").append(rows.stream().map(row -> number(row.get(metric)))
-                    .collect(Collectors.joining(","))).append('"');
+            attributes
+                    .append(" data-line")
+                    .append(i)
+                    .append("=\"")
+                    .append(rows.stream().map(row -> number(row.get(metric))).collect(Collectors.joining(",")))
+                    .append('"');
         }
         return new Html(attributes.toString());
     }
 
     /** Formats a value; unknown values become an empty string. */
     private static String number(double value) {
-        return Double.isNaN(value) ? "" : value == 0 ? "0" : String.format(Locale.ROOT, value < 10 ? "%.2f" : "%.0f", value);
+        return Double.isNaN(value)
+                ? ""
+                : value == 0 ? "0" : String.format(Locale.ROOT, value < 10 ? "%.2f" : "%.0f", value);
     }
 
     private static String summary(Span span, List<HistoryRow> rows, List<Line> lines) {
         List<String> parts = new ArrayList<>();
         for (Line line : lines) {
-            double[] known = rows.stream().mapToDouble(row -> row.get(line.metric)).filter(value -> !Double.isNaN(value)).toArray();
+            double[] known = rows.stream()
+                    .mapToDouble(row -> row.get(line.metric))
+                    .filter(value -> !Double.isNaN(value))
+                    .toArray();
             if (known.length == 0) continue;
             double min = Arrays.stream(known).min().orElse(0);
             double max = Arrays.stream(known).max().orElse(0);
-            parts.add(number(min) + " to " + number(max) + " " + line.metric.unit() + ", currently " + number(known[known.length - 1]));
+            parts.add(number(min) + " to " + number(max) + " " + line.metric.unit() + ", currently "
+                    + number(known[known.length - 1]));
         }
         return "Over the last " + span.text() + ": " + (parts.isEmpty() ? "no data" : String.join("; ", parts));
     }
@@ -91,8 +108,11 @@ public final class Chart {
         List<Html> shown = new ArrayList<>();
         for (int i = rows.size() - 1; i >= 0; i -= step) {
             HistoryRow row = rows.get(i);
-            shown.add(Html.of("<tr><th scope=\"row\">{}{}", Amounts.time(Instant.ofEpochSecond(row.epochSecond())),
-                    Html.join(lines.stream().map(line -> Html.of("<td class=\"number\">{}", number(row.get(line.metric)))))));
+            shown.add(Html.of(
+                    "<tr><th scope=\"row\">{}{}",
+                    Amounts.time(Instant.ofEpochSecond(row.epochSecond())),
+                    Html.join(lines.stream()
+                            .map(line -> Html.of("<td class=\"number\">{}", number(row.get(line.metric)))))));
         }
         return Html.join(shown);
     }

@@ -16,7 +16,9 @@ public record FillRate(double bytesPerDay, Duration untilFull) {
      * @return empty if there is less than six hours of data, or the disks will not fill up within ten years
      */
     public static Optional<FillRate> of(List<HistoryRow> rows) {
-        List<HistoryRow> known = rows.stream().filter(row -> !Double.isNaN(row.get(ChartMetric.FREE_BYTES))).toList();
+        List<HistoryRow> known = rows.stream()
+                .filter(row -> !Double.isNaN(row.get(ChartMetric.FREE_BYTES)))
+                .toList();
         if (known.isEmpty()) return Optional.empty();
         HistoryRow first = known.getFirst();
         HistoryRow last = known.getLast();
@@ -25,6 +27,8 @@ public record FillRate(double bytesPerDay, Duration untilFull) {
         if (seconds < MIN_WINDOW.toSeconds() || consumed <= 0) return Optional.empty();
         double perDay = consumed / seconds * DAY;
         double days = last.get(ChartMetric.FREE_BYTES) / perDay;
-        return days > MAX_DAYS ? Optional.empty() : Optional.of(new FillRate(perDay, Duration.ofSeconds((long) (days * DAY))));
+        return days > MAX_DAYS
+                ? Optional.empty()
+                : Optional.of(new FillRate(perDay, Duration.ofSeconds((long) (days * DAY))));
     }
 }

@@ -48,7 +48,9 @@ public final class History {
         private HistoryRow row() {
             double[] values = new double[METRIC_COUNT];
             for (int i = 0; i < METRIC_COUNT; i++) {
-                values[i] = counts[i] == 0 ? Double.NaN : i == ChartMetric.P99_MILLIS.ordinal() ? sums[i] : sums[i] / counts[i];
+                values[i] = counts[i] == 0
+                        ? Double.NaN
+                        : i == ChartMetric.P99_MILLIS.ordinal() ? sums[i] : sums[i] / counts[i];
             }
             return new HistoryRow(start, values);
         }
@@ -81,7 +83,8 @@ public final class History {
         Deque<HistoryRow> all = requireNonNull(rows.get(span));
         if (!all.isEmpty() && all.getLast().epochSecond() >= row.epochSecond()) return;
         all.add(row);
-        while (all.getFirst().epochSecond() <= row.epochSecond() - (long) span.steps * span.stepSeconds) all.removeFirst();
+        while (all.getFirst().epochSecond() <= row.epochSecond() - (long) span.steps * span.stepSeconds)
+            all.removeFirst();
     }
 
     /** Returns the rows of a span in chronological order, including the step in progress. */
@@ -121,7 +124,8 @@ public final class History {
         if (bytes.length < 12) throw new IllegalArgumentException("history file is truncated");
         ByteBuffer in = ByteBuffer.wrap(bytes, 0, bytes.length - 4);
         int metricCount = in.getInt() == MAGIC ? in.getInt() : 0;
-        if (metricCount <= 0 || metricCount > METRIC_COUNT) throw new IllegalArgumentException("unsupported history file format");
+        if (metricCount <= 0 || metricCount > METRIC_COUNT)
+            throw new IllegalArgumentException("unsupported history file format");
         if (checksum(bytes, bytes.length - 4) != ByteBuffer.wrap(bytes).getInt(bytes.length - 4)) {
             throw new IllegalArgumentException("history file checksum mismatch");
         }

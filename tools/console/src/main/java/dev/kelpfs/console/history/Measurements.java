@@ -39,16 +39,24 @@ public final class Measurements implements AutoCloseable {
     private final PeriodicTask task;
     /** Confined to the sampling task, as is the next field. */
     private int step;
+
     private long measuredNanos;
 
-    private Measurements(ServerEnvironment environment, Optional<Path> file, Supplier<List<RequestTotals>> requests,
-    Consumer<double[]> cluster) {
+    private Measurements(
+            ServerEnvironment environment,
+            Optional<Path> file,
+            Supplier<List<RequestTotals>> requests,
+            Consumer<double[]> cluster) {
         this.environment = environment;
         this.file = file;
         this.requests = requests;
         this.cluster = cluster;
-        this.task = new PeriodicTask("chart metrics sampling", Thread.ofVirtual().name("kelp-console-history").factory(),
-                environment.ticker(), STEP, this::measure);
+        this.task = new PeriodicTask(
+                "chart metrics sampling",
+                Thread.ofVirtual().name("kelp-console-history").factory(),
+                environment.ticker(),
+                STEP,
+                this::measure);
     }
 
     /**
@@ -59,7 +67,10 @@ public final class Measurements implements AutoCloseable {
      * @param cluster writes the cluster-wide metrics into a row
      */
     public static Measurements start(
-            ServerEnvironment environment, Optional<Path> file, Supplier<List<RequestTotals>> requests, Consumer<double[]> cluster) {
+            ServerEnvironment environment,
+            Optional<Path> file,
+            Supplier<List<RequestTotals>> requests,
+            Consumer<double[]> cluster) {
         Measurements created = new Measurements(environment, file, requests, cluster);
         file.ifPresent(created::read);
         created.task.startImmediately();
@@ -89,7 +100,7 @@ public final class Measurements implements AutoCloseable {
         if (!disk.exists(path)) return;
         try (DiskFile stored = disk.open(path, Disk.Open.READ)) {
             ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(stored.size(), MAX_FILE_BYTES));
-            while (bytes.hasRemaining() && stored.read(bytes, bytes.position()) > 0) { }
+            while (bytes.hasRemaining() && stored.read(bytes, bytes.position()) > 0) {}
             history.read(bytes.array());
         } catch (IOException | IllegalArgumentException corrupt) {
             LOG.warn("resetting the console's chart history because {} cannot be read: {}", path, corrupt.getMessage());

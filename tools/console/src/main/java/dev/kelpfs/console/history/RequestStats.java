@@ -34,8 +34,9 @@ final class RequestStats {
             reads += Math.max(0, each.reads() - last.reads());
             writes += Math.max(0, each.writes() - last.writes());
             errors += Math.max(0, each.errors() - last.errors());
-            each.times().forEach((bound, count) ->
-                    times.merge(bound, Math.max(0, count - last.times().getOrDefault(bound, 0.0)), Double::sum));
+            each.times()
+                    .forEach((bound, count) -> times.merge(
+                            bound, Math.max(0, count - last.times().getOrDefault(bound, 0.0)), Double::sum));
         }
         before = now;
         if (now.isEmpty()) return;

@@ -7,7 +7,8 @@ import java.time.format.DateTimeFormatter;
 
 /** Formats sizes, counts and times for display. */
 public final class Amounts {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
     private static final String[] UNITS = {"bytes", "KB", "MB", "GB", "TB", "PB", "EB"};
     private static final int STEP = 1000;
     private static final int FEW = 10;
@@ -26,7 +27,8 @@ public final class Amounts {
         }
         if (unit == 0) return bytes == 1 ? "1 byte" : bytes + " bytes";
         long tenths = Math.round(value * TENTHS);
-        return (value < FEW ? tenths / TENTHS + "." + tenths % TENTHS : Long.toString(Math.round(value))) + " " + UNITS[unit];
+        return (value < FEW ? tenths / TENTHS + "." + tenths % TENTHS : Long.toString(Math.round(value))) + " "
+                + UNITS[unit];
     }
 
     /** Like {@link #bytes}, but shows the exact byte count on hover. */

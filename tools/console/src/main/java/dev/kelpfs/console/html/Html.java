@@ -22,10 +22,12 @@ public record Html(String text) {
         for (Object value : values) {
             int at = template.indexOf(PLACEHOLDER, from);
             if (at < 0) throw new IllegalArgumentException("more values than placeholders in: " + template);
-            out.append(template, from, at).append(value instanceof Html html ? html.text : HtmlPage.escaped(String.valueOf(value)));
+            out.append(template, from, at)
+                    .append(value instanceof Html html ? html.text : HtmlPage.escaped(String.valueOf(value)));
             from = at + PLACEHOLDER.length();
         }
-        if (template.indexOf(PLACEHOLDER, from) >= 0) throw new IllegalArgumentException("more placeholders than values in: " + template);
+        if (template.indexOf(PLACEHOLDER, from) >= 0)
+            throw new IllegalArgumentException("more placeholders than values in: " + template);
         return new Html(out.append(template, from, template.length()).toString());
     }
 

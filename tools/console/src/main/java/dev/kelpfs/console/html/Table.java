@@ -23,8 +23,10 @@ public final class Table {
         if (rows.isEmpty()) return Html.of("<p class=\"empty\">{}</p>", empty);
         List<Html> titles = new ArrayList<>();
         for (String column : columns) {
-            if (column.startsWith(NUMERIC)) titles.add(Html.of("<th scope=\"col\" class=\"number\">{}", column.substring(1)));
-            else if (column.startsWith(HIDDEN)) titles.add(Html.of("<td><span class=\"unseen\">{}</span>", column.substring(1)));
+            if (column.startsWith(NUMERIC))
+                titles.add(Html.of("<th scope=\"col\" class=\"number\">{}", column.substring(1)));
+            else if (column.startsWith(HIDDEN))
+                titles.add(Html.of("<td><span class=\"unseen\">{}</span>", column.substring(1)));
             else titles.add(Html.of("<th scope=\"col\">{}", column));
         }
         return Html.of("""

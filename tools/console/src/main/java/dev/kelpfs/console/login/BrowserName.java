@@ -7,6 +7,7 @@ import java.util.Map;
 public final class BrowserName {
     /** Order matters, because most user agents also mention their predecessors. */
     private static final Map<String, String> BROWSERS = new LinkedHashMap<>();
+
     private static final Map<String, String> SYSTEMS = new LinkedHashMap<>();
     private static final int MAX_LENGTH = 40;
 
@@ -43,6 +44,10 @@ public final class BrowserName {
     }
 
     private static String find(Map<String, String> names, String agent) {
-        return names.entrySet().stream().filter(each -> agent.contains(each.getKey())).map(Map.Entry::getValue).findFirst().orElse("");
+        return names.entrySet().stream()
+                .filter(each -> agent.contains(each.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse("");
     }
 }

@@ -14,7 +14,14 @@ import java.time.Instant;
  * @param validUntil when the login must be renewed with the identity provider; far in the future for other logins
  * @param renewal refresh token for the provider; empty if the login cannot be renewed
  */
-public record LoginGrant(KeyHolder holder, String token, String subject, String user, String loginMethod, Instant validUntil, String renewal) {
+public record LoginGrant(
+        KeyHolder holder,
+        String token,
+        String subject,
+        String user,
+        String loginMethod,
+        Instant validUntil,
+        String renewal) {
     /** Login method of the administrator login configured by flags. */
     static final String PASSWORD = "password";
 

@@ -14,6 +14,7 @@ import java.util.random.RandomGenerator;
 public final class LoginLinks {
     /** How long a link stays valid. */
     public static final Duration VALIDITY = Duration.ofMinutes(10);
+
     private static final int TOKEN_BYTES = 16;
     private static final int MAX_LINKS = 100;
 
@@ -31,7 +32,8 @@ public final class LoginLinks {
     /** Creates a link and returns its token. */
     public String add(String accessKeyId) {
         Iterator<Link> all = links.values().iterator();
-        while (all.hasNext()) if (clock.instant().isAfter(all.next().expires) || links.size() >= MAX_LINKS) all.remove();
+        while (all.hasNext())
+            if (clock.instant().isAfter(all.next().expires) || links.size() >= MAX_LINKS) all.remove();
         byte[] token = new byte[TOKEN_BYTES];
         random.nextBytes(token);
         String text = HexFormat.of().formatHex(token);
@@ -45,6 +47,8 @@ public final class LoginLinks {
      * @return the access key id; empty if the token was already used or has expired
      */
     public Optional<String> redeem(String token) {
-        return Optional.ofNullable(links.remove(token)).filter(link -> !clock.instant().isAfter(link.expires)).map(Link::accessKeyId);
+        return Optional.ofNullable(links.remove(token))
+                .filter(link -> !clock.instant().isAfter(link.expires))
+                .map(Link::accessKeyId);
     }
 }

@@ -1,8 +1,8 @@
 package dev.kelpfs.console.login;
 
 import dev.kelpfs.identity.AccessKey;
-import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.Identity;
+import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.policy.PolicyRequest;
 import dev.kelpfs.shell.console.ConsoleSession;
 import java.time.Instant;
@@ -68,7 +68,8 @@ public record LoginSession(ConsoleSession stored, AccessKey key, Identity identi
      * @param action an action such as {@code iam:CreateUser}
      */
     public boolean mayAnywhere(String action) {
-        return identity.isAdministrator() || identity.policies().all().stream().anyMatch(policy -> policy.allowsOnAnyResource(action));
+        return identity.isAdministrator()
+                || identity.policies().all().stream().anyMatch(policy -> policy.allowsOnAnyResource(action));
     }
 
     /**
@@ -78,7 +79,8 @@ public record LoginSession(ConsoleSession stored, AccessKey key, Identity identi
     public boolean may(Permission permission) {
         // A separate account's policies apply only to its own resources.
         if (identity.account().isSeparate()) return false;
-        PolicyRequest request = new PolicyRequest(List.of(identity.principal().arn()), permission.action, CLUSTER, name -> List.of());
+        PolicyRequest request =
+                new PolicyRequest(List.of(identity.principal().arn()), permission.action, CLUSTER, name -> List.of());
         Decision decision = identity.decide(request);
         return decision == Decision.ALLOW || (decision == Decision.NONE && identity.isAdministrator());
     }

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class LoginSessions {
     /** Maximum sessions per user. A new session evicts the least recently used one. */
     private static final int MAX_SESSIONS_PER_USER = 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(LoginSessions.class);
     private static final Duration TOUCH_INTERVAL = Duration.ofMinutes(1);
     private static final int LOCKS = 64;
@@ -56,7 +57,12 @@ public final class LoginSessions {
         }
     }
 
-    public LoginSessions(FileTree files, StoredIdentities identities, InstantSource clock, RandomGenerator random, Settings settings) {
+    public LoginSessions(
+            FileTree files,
+            StoredIdentities identities,
+            InstantSource clock,
+            RandomGenerator random,
+            Settings settings) {
         this.files = new SessionFiles(files, clock);
         this.identities = identities;
         this.clock = clock;
@@ -90,18 +96,30 @@ public final class LoginSessions {
         Instant now = clock.instant();
         Instant maxExpiry = now.plus(ConsoleSession.MAX_LIFETIME);
         Instant valid = earlier(grant.validUntil(), maxExpiry);
-        ConsoleSession stored = new ConsoleSession(cookie.id(), grant.user(), grant.loginMethod(), now, now,
-                grant.renewal().isEmpty() ? valid : maxExpiry, origin, credentials(cookie, grant, valid));
+        ConsoleSession stored = new ConsoleSession(
+                cookie.id(),
+                grant.user(),
+                grant.loginMethod(),
+                now,
+                now,
+                grant.renewal().isEmpty() ? valid : maxExpiry,
+                origin,
+                credentials(cookie, grant, valid));
         files.add(stored);
         evictOldest(SessionCookie.userPrefix(stored.id()));
         // Without a Path the cookie is scoped to the page's directory, which also works behind a proxy prefix.
-        String header = settings.cookie() + "=" + cookie.value() + "; HttpOnly; SameSite=Lax" + (isSecure ? "; Secure" : "");
+        String header =
+                settings.cookie() + "=" + cookie.value() + "; HttpOnly; SameSite=Lax" + (isSecure ? "; Secure" : "");
         return new NewSession(session(stored, grant.holder()), header);
     }
 
     private Credentials credentials(SessionCookie cookie, LoginGrant grant, Instant validUntil) {
         AccessKey key = grant.holder().key();
-        return new Credentials(key.id(), grant.token(), cookie.proof(secret(key, grant.loginMethod())), cookie.seal(grant.renewal(), random),
+        return new Credentials(
+                key.id(),
+                grant.token(),
+                cookie.proof(secret(key, grant.loginMethod())),
+                cookie.seal(grant.renewal(), random),
                 validUntil);
     }
 
@@ -114,8 +132,13 @@ public final class LoginSessions {
     }
 
     private LoginSession session(ConsoleSession stored, KeyHolder holder) {
-        return new LoginSession(stored, holder.key(), holder.identity(),
-                identities.session(stored.credentials().token()).map(session -> Instant.ofEpochSecond(session.getExpires())));
+        return new LoginSession(
+                stored,
+                holder.key(),
+                holder.identity(),
+                identities
+                        .session(stored.credentials().token())
+                        .map(session -> Instant.ofEpochSecond(session.getExpires())));
     }
 
     private void evictOldest(String ofUser) {
@@ -149,8 +172,11 @@ public final class LoginSessions {
         Instant now = clock.instant();
         Optional<ConsoleSession> valid = stored.filter(session -> !session.isExpired(now));
         if (valid.isPresent() && isDue(valid.get(), now)) valid = renewed(cookie, request, now);
-        Optional<LoginSession> found = valid.flatMap(session -> holder(session.credentials().accessKey(), session.credentials().token())
-                .filter(holder -> isEqual(cookie.proof(secret(holder.key(), session.loginMethod())), session.credentials().proof()))
+        Optional<LoginSession> found = valid.flatMap(session -> holder(
+                        session.credentials().accessKey(), session.credentials().token())
+                .filter(holder -> isEqual(
+                        cookie.proof(secret(holder.key(), session.loginMethod())),
+                        session.credentials().proof()))
                 .map(holder -> session(session, holder)));
         if (found.isEmpty()) {
             // Otherwise the session would be revived when the key is re-enabled.
@@ -176,7 +202,8 @@ public final class LoginSessions {
             ConsoleSession old = latest.get();
             Optional<String> renewal = cookie.open(old.credentials().renewal());
             if (renewal.isEmpty()) return Optional.empty();
-            Optional<LoginGrant> grant = settings.renewal.renew(old.loginMethod(), renewal.get(), request)
+            Optional<LoginGrant> grant = settings.renewal
+                    .renew(old.loginMethod(), renewal.get(), request)
                     .filter(refreshed -> cookie.belongsTo(refreshed.subject()));
             // Another console may have renewed with the same refresh token.
             if (grant.isEmpty()) return files.find(cookie.id()).filter(session -> !isDue(session, now));
@@ -226,6 +253,8 @@ public final class LoginSessions {
     }
 
     private static List<ConsoleSession> sorted(List<ConsoleSession> sessions) {
-        return sessions.stream().sorted(Comparator.comparing(ConsoleSession::used).reversed()).toList();
+        return sessions.stream()
+                .sorted(Comparator.comparing(ConsoleSession::used).reversed())
+                .toList();
     }
 }

@@ -24,14 +24,19 @@ public final class LoginThrottle {
 
     /** Returns whether any of the keys had too many failures within the last minute. */
     public boolean isThrottled(List<String> keys) {
-        return keys.stream().map(counts::get).anyMatch(count -> count != null && count.failures >= MAX_FAILURES && !isExpired(count));
+        return keys.stream()
+                .map(counts::get)
+                .anyMatch(count -> count != null && count.failures >= MAX_FAILURES && !isExpired(count));
     }
 
     public void add(List<String> keys) {
         if (counts.size() >= MAX_TRACKED) counts.values().removeIf(this::isExpired);
         for (String each : keys) {
-            counts.compute(each, (name, count) ->
-                    count == null || isExpired(count) ? new Count(clock.instant(), 1) : new Count(count.since, count.failures + 1));
+            counts.compute(
+                    each,
+                    (name, count) -> count == null || isExpired(count)
+                            ? new Count(clock.instant(), 1)
+                            : new Count(count.since, count.failures + 1));
         }
     }
 

@@ -10,7 +10,11 @@ public final class RequestCookies {
 
     /** Returns the values of all cookies with this name; cookies with different paths can share a name. */
     public static List<String> of(Request request, String name) {
-        return request.headers().getAll("cookie").stream().flatMap(header -> Arrays.stream(header.split(";"))).map(String::strip)
-                .filter(each -> each.startsWith(name + "=")).map(each -> each.substring(name.length() + 1).replace("\"", "")).toList();
+        return request.headers().getAll("cookie").stream()
+                .flatMap(header -> Arrays.stream(header.split(";")))
+                .map(String::strip)
+                .filter(each -> each.startsWith(name + "="))
+                .map(each -> each.substring(name.length() + 1).replace("\"", ""))
+                .toList();
     }
 }

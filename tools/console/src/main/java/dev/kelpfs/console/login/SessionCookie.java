@@ -85,7 +85,10 @@ record SessionCookie(String value) {
         try {
             byte[] both = Base64.getDecoder().decode(sealed);
             if (both.length < IV_BYTES) return Optional.empty();
-            byte[] text = crypt(Cipher.DECRYPT_MODE, Arrays.copyOf(both, IV_BYTES), Arrays.copyOfRange(both, IV_BYTES, both.length));
+            byte[] text = crypt(
+                    Cipher.DECRYPT_MODE,
+                    Arrays.copyOf(both, IV_BYTES),
+                    Arrays.copyOfRange(both, IV_BYTES, both.length));
             return Optional.of(new String(text, UTF_8));
         } catch (IllegalArgumentException tampered) {
             return Optional.empty();
@@ -95,7 +98,10 @@ record SessionCookie(String value) {
     private byte[] crypt(int mode, byte[] iv, byte[] text) {
         try {
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-            cipher.init(mode, new SecretKeySpec(hmac(value, "kelp-console-renewal"), "AES"), new GCMParameterSpec(TAG_BITS, iv));
+            cipher.init(
+                    mode,
+                    new SecretKeySpec(hmac(value, "kelp-console-renewal"), "AES"),
+                    new GCMParameterSpec(TAG_BITS, iv));
             return cipher.doFinal(text);
         } catch (GeneralSecurityException tampered) {
             throw new IllegalArgumentException("the data was not encrypted with this cookie", tampered);

@@ -35,6 +35,7 @@ final class SessionFiles {
     private static final Logger LOG = LoggerFactory.getLogger(SessionFiles.class);
     /** How long a page request waits for the filer. The filer client itself retries for much longer. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
     private static final int MAX_CACHED = 10_000;
 
     private final FileTree files;
@@ -68,8 +69,11 @@ final class SessionFiles {
         } catch (TimeoutException | ExecutionException failed) {
             isUnreachable.set(true);
             probe();
-            throw new IOException(failed instanceof TimeoutException ? "the filer did not respond within " + TIMEOUT.toSeconds() + " s"
-                    : String.valueOf(requireNonNull(failed.getCause()).getMessage()), failed);
+            throw new IOException(
+                    failed instanceof TimeoutException
+                            ? "the filer did not respond within " + TIMEOUT.toSeconds() + " s"
+                            : String.valueOf(requireNonNull(failed.getCause()).getMessage()),
+                    failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for the filer");
@@ -107,7 +111,8 @@ final class SessionFiles {
             else cache.remove(id);
             return found;
         } catch (IOException unreachable) {
-            LOG.debug("session lookup in the filer failed; falling back to this console's cached sessions", unreachable);
+            LOG.debug(
+                    "session lookup in the filer failed; falling back to this console's cached sessions", unreachable);
             return before.map(CachedSession::session);
         }
     }
@@ -123,7 +128,9 @@ final class SessionFiles {
         try {
             put(session);
         } catch (IOException unreachable) {
-            LOG.warn("the session of {} is valid only on this console because the filer is unreachable: {}", session.user(),
+            LOG.warn(
+                    "the session of {} is valid only on this console because the filer is unreachable: {}",
+                    session.user(),
                     unreachable.getMessage());
         }
     }
@@ -146,7 +153,8 @@ final class SessionFiles {
         try {
             call(() -> files.change(List.of(path(id)), changes -> {
                 Optional<ConsoleSession> now = changes.find(path(id)).flatMap(ConsoleSession::read);
-                if (now.isPresent()) changes.put(path(id), change.apply(now.get()).file());
+                if (now.isPresent())
+                    changes.put(path(id), change.apply(now.get()).file());
                 return now;
             }));
         } catch (IOException unreachable) {
@@ -178,7 +186,9 @@ final class SessionFiles {
             List<ConsoleSession> found = new ArrayList<>();
             if (files.find(ConsoleSession.DIRECTORY).isEmpty()) return found;
             files.list(ConsoleSession.DIRECTORY, NameRange.startingWith(prefix), file -> {
-                ConsoleSession.read(file).filter(session -> !session.isExpired(now)).ifPresent(found::add);
+                ConsoleSession.read(file)
+                        .filter(session -> !session.isExpired(now))
+                        .ifPresent(found::add);
                 return true;
             });
             return found;

@@ -33,7 +33,8 @@ public final class PageContext {
      *
      * @param pages all console pages, for the menu
      */
-    public PageContext(Request request, LoginSession session, List<Page> pages, Page current, Notices notices, Instant now) {
+    public PageContext(
+            Request request, LoginSession session, List<Page> pages, Page current, Notices notices, Instant now) {
         this.request = request;
         this.session = session;
         this.pages = pages;
@@ -66,7 +67,8 @@ public final class PageContext {
 
     /** Like {@link #parameter}, but rejects an empty value. */
     public String requiredParameter(String name) {
-        return request.parameter(name).filter(value -> !value.isEmpty())
+        return request.parameter(name)
+                .filter(value -> !value.isEmpty())
                 .orElseThrow(() -> new HttpException(400, "missing query parameter \"" + name + "\""));
     }
 
@@ -131,9 +133,13 @@ public final class PageContext {
 
     /** Renders a page with the given HTTP status. */
     public Response show(int status, String title, String command, Html main) {
-        List<PageLayout.Item> menu = pages.stream().filter(page -> !page.title().isEmpty() && page.allowed().test(session))
-                .map(page -> new PageLayout.Item(page.path().isEmpty() ? "./" : page.path(), page.title(), page == current)).toList();
-        return PageLayout.page(status, title, menu, session.user(), notices.take(session.id()), command, now, !isChange(), main);
+        List<PageLayout.Item> menu = pages.stream()
+                .filter(page -> !page.title().isEmpty() && page.allowed().test(session))
+                .map(page ->
+                        new PageLayout.Item(page.path().isEmpty() ? "./" : page.path(), page.title(), page == current))
+                .toList();
+        return PageLayout.page(
+                status, title, menu, session.user(), notices.take(session.id()), command, now, !isChange(), main);
     }
 
     /**
@@ -148,7 +154,8 @@ public final class PageContext {
 
     /** Redirects to another page. */
     public static Response redirect(String to) {
-        return PageLayout.withSecurityHeaders(Response.of(303).header("Location", to).header("Cache-Control", "no-store"));
+        return PageLayout.withSecurityHeaders(
+                Response.of(303).header("Location", to).header("Cache-Control", "no-store"));
     }
 
     /** Returns the values of a policy condition key, to the extent that the console knows them. */
@@ -158,7 +165,9 @@ public final class PageContext {
 
     /** Returns the values of a policy condition key for a request without a session. */
     public static List<String> conditionKey(String key, String address, Instant now) {
-        return key.equals("aws:sourceip") ? List.of(address) : key.equals("aws:currenttime") ? List.of(now.toString()) : List.of();
+        return key.equals("aws:sourceip")
+                ? List.of(address)
+                : key.equals("aws:currenttime") ? List.of(now.toString()) : List.of();
     }
 
     /** Returns the client address for the audit log, as forwarded by local proxies. */

@@ -11,9 +11,19 @@ import java.util.List;
 /** The layout shared by all pages: menu, notices, the equivalent shell command, and version. Has no side effects. */
 public final class PageLayout {
     /** Content Security Policy: no third-party resources, and no inline scripts or styles. */
-    private static final String POLICY = String.join("; ", "default-src 'none'", "script-src 'self'", "style-src 'self'",
-            "img-src 'self' data:", "connect-src 'self'", "form-action 'self'", "frame-ancestors 'none'", "base-uri 'none'");
-    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
+    private static final String POLICY = String.join(
+            "; ",
+            "default-src 'none'",
+            "script-src 'self'",
+            "style-src 'self'",
+            "img-src 'self' data:",
+            "connect-src 'self'",
+            "form-action 'self'",
+            "frame-ancestors 'none'",
+            "base-uri 'none'");
+
+    private static final DateTimeFormatter CLOCK =
+            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
 
     private PageLayout() {}
 
@@ -39,11 +49,27 @@ public final class PageLayout {
      * @param isRefreshed whether the script auto-refreshes the page; a form response, such as a new secret key, is
      *     shown only once
      */
-    static Response page(int status, String title, List<Item> menu, String user, String notice, String command, Instant now,
-            boolean isRefreshed, Html main) {
-        Html links = Html.join(menu.stream().map(item -> Html.of("<li><a href=\"{}\"{}>{}</a></li>", item.path,
-                item.isCurrent ? new Html(" aria-current=\"page\"") : Html.NONE, item.title)));
-        return response(status, head(title).plus(Html.of("""
+    static Response page(
+            int status,
+            String title,
+            List<Item> menu,
+            String user,
+            String notice,
+            String command,
+            Instant now,
+            boolean isRefreshed,
+            Html main) {
+        Html links = Html.join(menu.stream()
+                .map(item -> Html.of(
+                        "<li><a href=\"{}\"{}>{}</a></li>",
+                        item.path,
+                        item.isCurrent ? new Html(" aria-current=\"page\"") : Html.NONE,
+                        item.title)));
+        return response(
+                status,
+                head(title)
+                        .plus(Html.of(
+                                """
                 <body>
                 <a class="skip" href="#main">Skip to content</a>
                 <header>
@@ -68,10 +94,22 @@ public final class PageLayout {
                 </footer>
                 </div>
                 </body></html>
-                """, links, user, user, notice, title, main,
-                command.isEmpty() ? Html.NONE : Html.of("<p class=\"command\">Equivalent <code>weed shell</code> command: <code>{}</code></p>",
-                        command),
-                KelpVersion.RELEASE, new Html(" id=\"as-of\"").when(isRefreshed), now, CLOCK.format(now))));
+                """,
+                                links,
+                                user,
+                                user,
+                                notice,
+                                title,
+                                main,
+                                command.isEmpty()
+                                        ? Html.NONE
+                                        : Html.of(
+                                                "<p class=\"command\">Equivalent <code>weed shell</code> command: <code>{}</code></p>",
+                                                command),
+                                KelpVersion.RELEASE,
+                                new Html(" id=\"as-of\"").when(isRefreshed),
+                                now,
+                                CLOCK.format(now))));
     }
 
     private static Html head(String title) {
@@ -92,8 +130,11 @@ public final class PageLayout {
     }
 
     private static Response response(int status, Html html) {
-        return withSecurityHeaders(Response.of(status).header("Content-Type", "text/html; charset=utf-8").header("Cache-Control", "no-store")
-                .header("Content-Security-Policy", POLICY)).body(html.text());
+        return withSecurityHeaders(Response.of(status)
+                        .header("Content-Type", "text/html; charset=utf-8")
+                        .header("Cache-Control", "no-store")
+                        .header("Content-Security-Policy", POLICY))
+                .body(html.text());
     }
 
     /** Adds the security headers required on every console response. */

@@ -41,7 +41,10 @@ public final class PageLinks {
         char separator = '?';
         for (int i = 0; i < parameters.length; i += 2) {
             if (parameters[i + 1].isEmpty()) continue;
-            link.append(separator).append(parameters[i]).append('=').append(URLEncoder.encode(parameters[i + 1], UTF_8));
+            link.append(separator)
+                    .append(parameters[i])
+                    .append('=')
+                    .append(URLEncoder.encode(parameters[i + 1], UTF_8));
             separator = '&';
         }
         return link.toString();

@@ -49,7 +49,11 @@ public final class ProviderLogins implements LoginRenewal {
     private final InstantSource clock;
 
     public ProviderLogins(
-            List<ProviderLogin> all, AuthorizationCodeFlow flow, IamApi iam, StoredIdentities identities, InstantSource clock) {
+            List<ProviderLogin> all,
+            AuthorizationCodeFlow flow,
+            IamApi iam,
+            StoredIdentities identities,
+            InstantSource clock) {
         this.all = List.copyOf(all);
         this.flow = flow;
         this.iam = iam;
@@ -81,13 +85,15 @@ public final class ProviderLogins implements LoginRenewal {
      * @throws TokenException if the provider rejects the login or its token is invalid
      * @throws IamException if the user may not assume the role
      */
-    LoginGrant finish(ProviderLogin provider, LoginAttempt attempt, String code, Request request) throws IOException, TokenException {
+    LoginGrant finish(ProviderLogin provider, LoginAttempt attempt, String code, Request request)
+            throws IOException, TokenException {
         return grant(provider, flow.finish(provider.client(), attempt, code), request);
     }
 
     @Override
     public Optional<LoginGrant> renew(String loginMethod, String renewal, Request request) throws IOException {
-        Optional<ProviderLogin> provider = all.stream().filter(each -> each.title().equals(loginMethod)).findFirst();
+        Optional<ProviderLogin> provider =
+                all.stream().filter(each -> each.title().equals(loginMethod)).findFirst();
         if (provider.isEmpty() || renewal.isEmpty()) return Optional.empty();
         try {
             return Optional.of(grant(provider.get(), flow.renew(provider.get().client(), renewal), request));
@@ -109,23 +115,37 @@ public final class ProviderLogins implements LoginRenewal {
         Optional<Role> role = identities.get().roleOf(provider.role());
         if (!provider.role().isEmpty()) form.put("RoleArn", provider.role());
         // Request the maximum duration, because presigned URLs expire with the session.
-        int seconds = Math.min(MAX_SESSION_SECONDS, role.map(Role::maxSessionSeconds).orElse(provider.role().isEmpty() ? MAX_SESSION_SECONDS : 0));
+        int seconds = Math.min(
+                MAX_SESSION_SECONDS,
+                role.map(Role::maxSessionSeconds).orElse(provider.role().isEmpty() ? MAX_SESSION_SECONDS : 0));
         if (seconds > 0) form.put("DurationSeconds", Integer.toString(seconds));
         Instant now = clock.instant();
-        Iam.Part session = Iam.parse(iam.respond(new Call(Service.STS, ACTION, new CallParameters(form), ANONYMOUS,
-                key -> PageContext.conditionKey(key, PageContext.address(request), now)), "console"));
+        Iam.Part session = Iam.parse(iam.respond(
+                new Call(
+                        Service.STS,
+                        ACTION,
+                        new CallParameters(form),
+                        ANONYMOUS,
+                        key -> PageContext.conditionKey(key, PageContext.address(request), now)),
+                "console"));
         String token = session.text("SessionToken");
         Instant expires = Instant.parse(session.text("Expiration"));
-        return new LoginGrant(identities.holderOf(session.text("AccessKeyId"), token), token,
+        return new LoginGrant(
+                identities.holderOf(session.text("AccessKeyId"), token),
+                token,
                 "provider " + provider.client().issuer() + "\n" + login.claims().subject(),
-                name.orElse(login.claims().subject()) + " (" + provider.title() + ")", provider.title(),
-                login.expires().isBefore(expires) ? login.expires() : expires, login.refreshToken());
+                name.orElse(login.claims().subject()) + " (" + provider.title() + ")",
+                provider.title(),
+                login.expires().isBefore(expires) ? login.expires() : expires,
+                login.refreshToken());
     }
 
     /** Returns the user's display name. Unverified email addresses are ignored, since anyone could claim them. */
     private static Optional<String> name(Claims claims) {
         boolean isVerified = claims.texts("email_verified").equals(List.of("true"));
         return Stream.of(isVerified ? claims.texts("email") : List.<String>of(), claims.texts("preferred_username"))
-                .flatMap(List::stream).filter(text -> !text.isBlank()).findFirst();
+                .flatMap(List::stream)
+                .filter(text -> !text.isBlank())
+                .findFirst();
     }
 }

@@ -3,8 +3,8 @@ package dev.kelpfs.console.user;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
@@ -25,8 +25,11 @@ final class AttachedPolicyPages {
     }
 
     List<Page> all() {
-        return List.of(Page.of("policy-give", "", this::attach), Page.of("policy-take", "", this::detach),
-                Page.of("own-policy", "", this::show), Page.of("own-policy-store", "", this::store),
+        return List.of(
+                Page.of("policy-give", "", this::attach),
+                Page.of("policy-take", "", this::detach),
+                Page.of("own-policy", "", this::show),
+                Page.of("own-policy-store", "", this::store),
                 Page.of("own-policy-delete", "", this::delete));
     }
 
@@ -37,33 +40,56 @@ final class AttachedPolicyPages {
         boolean maySee = context.session().mayAnywhere("iam:GetPolicy");
         boolean mayAttach = context.session().mayAnywhere("iam:Attach" + holder.kind() + "Policy");
         boolean mayWrite = context.session().mayAnywhere("iam:Put" + holder.kind() + "Policy");
-        for (Part policy : iam.call(context, "ListAttached" + holder.kind() + "Policies", holder.parameter(), holder.name(), "MaxItems", MAX_ITEMS)
+        for (Part policy : iam.call(
+                        context,
+                        "ListAttached" + holder.kind() + "Policies",
+                        holder.parameter(),
+                        holder.name(),
+                        "MaxItems",
+                        MAX_ITEMS)
                 .members("AttachedPolicies")) {
             String arn = policy.text("PolicyArn");
             attached.add(arn);
-            rows.add(Html.of("""
+            rows.add(Html.of(
+                    """
                     <tr><th scope="row">{}<td>Managed<td>{}
-                    """, name(PageLinks.to("policy", "arn", arn), policy.text("PolicyName"), maySee), Html.of("""
+                    """,
+                    name(PageLinks.to("policy", "arn", arn), policy.text("PolicyName"), maySee),
+                    Html.of("""
                     <form method="post" action="policy-take" class="line tight">{}
                     <input type="hidden" name="policy" value="{}"><button>Detach</button></form>
                     """, fields(holder), arn).when(mayAttach)));
         }
-        for (Part policy : iam.call(context, "List" + holder.kind() + "Policies", holder.parameter(), holder.name(), "MaxItems", MAX_ITEMS)
+        for (Part policy : iam.call(
+                        context,
+                        "List" + holder.kind() + "Policies",
+                        holder.parameter(),
+                        holder.name(),
+                        "MaxItems",
+                        MAX_ITEMS)
                 .members("PolicyNames")) {
             String name = policy.element().getTextContent();
-            rows.add(Html.of("""
+            rows.add(Html.of(
+                    """
                     <tr><th scope="row">{}<td>Inline<td>{}
-                    """, name(link(holder, name), name, mayWrite), Html.of("""
+                    """,
+                    name(link(holder, name), name, mayWrite),
+                    Html.of("""
                     <form method="post" action="own-policy-delete" class="line tight">{}<input type="hidden" name="policy" value="{}">
                     <button class="danger" data-confirm="Delete this policy?">Delete</button></form>
                     """, fields(holder), name).when(mayWrite)));
         }
-        return Html.of("""
+        return Html.of(
+                """
                 <section><h2>Policies</h2>{}
                 {}{}</section>
-                """, Table.of("Policies", List.of("Name", "Type", "-Actions"), rows, "No policies."),
+                """,
+                Table.of("Policies", List.of("Name", "Type", "-Actions"), rows, "No policies."),
                 mayAttach ? attachForm(context, holder, attached) : Html.NONE,
-                Html.of("<p><a class=\"button\" href=\"{}\">Create inline policy for {}</a></p>", link(holder, ""), holder.name())
+                Html.of(
+                                "<p><a class=\"button\" href=\"{}\">Create inline policy for {}</a></p>",
+                                link(holder, ""),
+                                holder.name())
                         .when(mayWrite));
     }
 
@@ -72,8 +98,10 @@ final class AttachedPolicyPages {
     }
 
     private static Html fields(PolicyHolder holder) {
-        return Html.of("<input type=\"hidden\" name=\"kind\" value=\"{}\"><input type=\"hidden\" name=\"holder\" value=\"{}\">",
-                holder.kind(), holder.name());
+        return Html.of(
+                "<input type=\"hidden\" name=\"kind\" value=\"{}\"><input type=\"hidden\" name=\"holder\" value=\"{}\">",
+                holder.kind(),
+                holder.name());
     }
 
     private static String link(PolicyHolder holder, String policy) {
@@ -84,7 +112,8 @@ final class AttachedPolicyPages {
     private Html attachForm(PageContext context, PolicyHolder holder, Set<String> attached) throws IOException {
         List<Html> options = new ArrayList<>();
         try {
-            for (Part policy : iam.call(context, "ListPolicies", "MaxItems", MAX_ITEMS).members("Policies")) {
+            for (Part policy :
+                    iam.call(context, "ListPolicies", "MaxItems", MAX_ITEMS).members("Policies")) {
                 if (attached.contains(policy.text("Arn"))) continue;
                 options.add(Html.of("<option value=\"{}\">{}", policy.text("Arn"), policy.text("PolicyName")));
             }
@@ -114,20 +143,37 @@ final class AttachedPolicyPages {
     }
 
     private String document(PageContext context, PolicyHolder holder, String policy) throws IOException {
-        return Iam.document(iam.call(context, "Get" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyName", policy)
+        return Iam.document(iam.call(
+                        context,
+                        "Get" + holder.kind() + "Policy",
+                        holder.parameter(),
+                        holder.name(),
+                        "PolicyName",
+                        policy)
                 .text("PolicyDocument"));
     }
 
     private Response show(PageContext context) throws IOException {
         PolicyHolder holder = new PolicyHolder(context.requiredParameter("kind"), context.requiredParameter("holder"));
         String policy = context.parameter("policy");
-        Html name = policy.isEmpty() ? PolicyPages.nameField() : Html.of("<input type=\"hidden\" name=\"policy\" value=\"{}\">", policy);
-        return context.show(policy.isEmpty() ? "Create inline policy for " + holder.name() : policy, "", Html.of("""
+        Html name = policy.isEmpty()
+                ? PolicyPages.nameField()
+                : Html.of("<input type=\"hidden\" name=\"policy\" value=\"{}\">", policy);
+        return context.show(
+                policy.isEmpty() ? "Create inline policy for " + holder.name() : policy,
+                "",
+                Html.of(
+                        """
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="{}">{}</a></ol></nav>
                 <form method="post" action="own-policy-store" class="stack">{}{}{}
                 <p><button class="main">Save policy</button></p></form>
-                """, holder.link(), holder.name(), fields(holder), name, PolicyPages.editor(policy.isEmpty() ? PolicyPages.EXAMPLE
-                        : document(context, holder, policy))));
+                """,
+                        holder.link(),
+                        holder.name(),
+                        fields(holder),
+                        name,
+                        PolicyPages.editor(
+                                policy.isEmpty() ? PolicyPages.EXAMPLE : document(context, holder, policy))));
     }
 
     private Response store(PageContext context) throws IOException {
@@ -135,15 +181,23 @@ final class AttachedPolicyPages {
         String policy = context.required("policy");
         String document = context.required("document");
         context.audit("inline policy " + policy + " of " + holder + " saved: " + document);
-        iam.call(context, "Put" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyName", policy,
-                "PolicyDocument", document);
+        iam.call(
+                context,
+                "Put" + holder.kind() + "Policy",
+                holder.parameter(),
+                holder.name(),
+                "PolicyName",
+                policy,
+                "PolicyDocument",
+                document);
         return context.done("Inline policy saved.", holder.link());
     }
 
     private Response delete(PageContext context) throws IOException {
         PolicyHolder holder = PolicyHolder.ofForm(context);
         String policy = context.required("policy");
-        context.audit("inline policy " + policy + " of " + holder + " deleted; previous document: " + document(context, holder, policy));
+        context.audit("inline policy " + policy + " of " + holder + " deleted; previous document: "
+                + document(context, holder, policy));
         iam.call(context, "Delete" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyName", policy);
         return context.done("Inline policy deleted.", holder.link());
     }

@@ -3,8 +3,8 @@ package dev.kelpfs.console.user;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -24,8 +24,13 @@ final class GroupPages {
     }
 
     List<Page> all() {
-        return List.of(Page.of("groups", "", this::list), Page.of("group", "", this::show), Page.of("group-create", "", this::create),
-                Page.of("group-delete", "", this::delete), Page.of("group-join", "", this::join), Page.of("group-leave", "", this::leave));
+        return List.of(
+                Page.of("groups", "", this::list),
+                Page.of("group", "", this::show),
+                Page.of("group-create", "", this::create),
+                Page.of("group-delete", "", this::delete),
+                Page.of("group-join", "", this::join),
+                Page.of("group-leave", "", this::leave));
     }
 
     static String link(String group) {
@@ -34,17 +39,25 @@ final class GroupPages {
 
     private Response list(PageContext context) throws IOException {
         Part page = iam.call(context, "ListGroups", "Marker", context.parameter("after"));
-        List<Html> rows = page.members("Groups").stream().map(group -> group.text(NAME))
-                .map(name -> Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a>", link(name), name)).toList();
+        List<Html> rows = page.members("Groups").stream()
+                .map(group -> group.text(NAME))
+                .map(name -> Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a>", link(name), name))
+                .toList();
         String next = page.text("Marker");
-        return context.show("Groups", "s3.group.list", Html.of("""
+        return context.show(
+                "Groups",
+                "s3.group.list",
+                Html.of(
+                        """
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a></ol></nav>
                 <form method="post" action="group-create" class="line"><input name="name" required maxlength="128"
                 pattern="[A-Za-z0-9_+=,.@\\-]+" placeholder="Group name" aria-label="Group name" spellcheck="false">
                 <button class="main">Create group</button></form>
                 {}{}
-                """, Table.of("Groups", List.of("Name"), rows, "No groups yet."),
-                Table.more(PageLinks.to("groups", "after", next), "Next page").when(!next.isEmpty())));
+                """,
+                        Table.of("Groups", List.of("Name"), rows, "No groups yet."),
+                        Table.more(PageLinks.to("groups", "after", next), "Next page")
+                                .when(!next.isEmpty())));
     }
 
     private Response show(PageContext context) throws IOException {
@@ -59,7 +72,11 @@ final class GroupPages {
                     """, UserPages.link(member), member, name, member));
         }
         String next = group.text("Marker");
-        return context.show(name, PageContext.command("s3.group.show -name=", name), Html.of("""
+        return context.show(
+                name,
+                PageContext.command("s3.group.show -name=", name),
+                Html.of(
+                        """
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a><li><a href="groups">Groups</a></ol></nav>
                 <section><h2>Members</h2>{}{}
                 <form method="post" action="group-join" class="line"><input type="hidden" name="group" value="{}">
@@ -69,9 +86,14 @@ final class GroupPages {
                 <details class="menu danger"><summary>Delete group</summary><form method="post" action="group-delete" class="stack">
                 <input type="hidden" name="name" value="{}"><p>Members are not deleted, but lose the group's permissions.</p>
                 <button class="danger">Delete {}</button></form></details>
-                """, Table.of("Members", List.of("User", "-Actions"), rows, "No members."),
-                Table.more(PageLinks.to("group", "name", name, "after", next), "Next page").when(!next.isEmpty()), name,
-                policies.of(context, new PolicyHolder(PolicyHolder.GROUP, name)), name, name));
+                """,
+                        Table.of("Members", List.of("User", "-Actions"), rows, "No members."),
+                        Table.more(PageLinks.to("group", "name", name, "after", next), "Next page")
+                                .when(!next.isEmpty()),
+                        name,
+                        policies.of(context, new PolicyHolder(PolicyHolder.GROUP, name)),
+                        name,
+                        name));
     }
 
     private Response create(PageContext context) throws IOException {
@@ -104,13 +126,22 @@ final class GroupPages {
         while (true) {
             List<Part> members = iam.call(context, "GetGroup", NAME, name).members("Users");
             if (members.isEmpty()) break;
-            for (Part user : members) iam.call(context, "RemoveUserFromGroup", NAME, name, "UserName", user.text("UserName"));
+            for (Part user : members)
+                iam.call(context, "RemoveUserFromGroup", NAME, name, "UserName", user.text("UserName"));
         }
-        for (Part policy : iam.call(context, "ListAttachedGroupPolicies", NAME, name, "MaxItems", "1000").members("AttachedPolicies")) {
+        for (Part policy : iam.call(context, "ListAttachedGroupPolicies", NAME, name, "MaxItems", "1000")
+                .members("AttachedPolicies")) {
             iam.call(context, "DetachGroupPolicy", NAME, name, "PolicyArn", policy.text("PolicyArn"));
         }
-        for (Part policy : iam.call(context, "ListGroupPolicies", NAME, name, "MaxItems", "1000").members("PolicyNames")) {
-            iam.call(context, "DeleteGroupPolicy", NAME, name, "PolicyName", policy.element().getTextContent());
+        for (Part policy : iam.call(context, "ListGroupPolicies", NAME, name, "MaxItems", "1000")
+                .members("PolicyNames")) {
+            iam.call(
+                    context,
+                    "DeleteGroupPolicy",
+                    NAME,
+                    name,
+                    "PolicyName",
+                    policy.element().getTextContent());
         }
         iam.call(context, "DeleteGroup", NAME, name);
         return context.done("Group " + name + " deleted.", "groups");

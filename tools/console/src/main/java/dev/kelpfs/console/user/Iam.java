@@ -44,7 +44,8 @@ public final class Iam {
             NodeList lists = element.getElementsByTagName(list);
             if (lists.getLength() == 0) return members;
             NodeList children = lists.item(0).getChildNodes();
-            for (int i = 0; i < children.getLength(); i++) if (children.item(i) instanceof Element member) members.add(new Part(member));
+            for (int i = 0; i < children.getLength(); i++)
+                if (children.item(i) instanceof Element member) members.add(new Part(member));
             return members;
         }
     }
@@ -57,10 +58,16 @@ public final class Iam {
      */
     Part call(PageContext context, String action, String... parameters) throws IOException {
         Map<String, String> form = new HashMap<>();
-        for (int i = 0; i < parameters.length; i += 2) if (!parameters[i + 1].isEmpty()) form.put(parameters[i], parameters[i + 1]);
-        Call.Signer signer = new Call.Signer(context.session().identity(), context.session().key().id(), context.session().token(), false);
+        for (int i = 0; i < parameters.length; i += 2)
+            if (!parameters[i + 1].isEmpty()) form.put(parameters[i], parameters[i + 1]);
+        Call.Signer signer = new Call.Signer(
+                context.session().identity(),
+                context.session().key().id(),
+                context.session().token(),
+                false);
         try {
-            return parse(api.respond(new Call(Service.IAM, action, new CallParameters(form), signer, context::conditionKey), "console"));
+            return parse(api.respond(
+                    new Call(Service.IAM, action, new CallParameters(form), signer, context::conditionKey), "console"));
         } catch (IamException rejected) {
             throw new HttpException(rejected.status(), String.valueOf(rejected.getMessage()));
         }
@@ -76,7 +83,9 @@ public final class Iam {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            return new Part(factory.newDocumentBuilder().parse(new ByteArrayInputStream(document.getBytes(UTF_8))).getDocumentElement());
+            return new Part(factory.newDocumentBuilder()
+                    .parse(new ByteArrayInputStream(document.getBytes(UTF_8)))
+                    .getDocumentElement());
         } catch (ParserConfigurationException | SAXException malformed) {
             throw new IllegalStateException("the IAM response is not valid XML", malformed);
         }

@@ -31,19 +31,32 @@ final class KeyPages {
         for (Part key : iam.call(context, "ListAccessKeys", "UserName", user).members("AccessKeyMetadata")) {
             String id = key.text("AccessKeyId");
             boolean isActive = key.text("Status").equals("Active");
-            rows.add(Html.of("""
+            rows.add(Html.of(
+                    """
                     <tr><th scope="row"><code>{}</code><td>{}<td>{}<td>{}
-                    """, id, Table.state(isActive ? "good" : "fair", isActive ? "Active" : "Inactive"), lastUse(context, id), Html.of("""
+                    """,
+                    id,
+                    Table.state(isActive ? "good" : "fair", isActive ? "Active" : "Inactive"),
+                    lastUse(context, id),
+                    Html.of("""
                     <form method="post" action="key-change" class="line tight">
                     <input type="hidden" name="user" value="{}"><input type="hidden" name="key" value="{}">
                     <button name="to" value="{}">{}</button><button name="to" value="Deleted" class="danger"
                     data-confirm="Delete this access key? Applications that use it will lose access.">
                     Delete</button></form>
-                    """, user, id, isActive ? "Inactive" : "Active", isActive ? "Deactivate" : "Activate").when(mayChange)));
+                    """, user, id, isActive ? "Inactive" : "Active", isActive ? "Deactivate" : "Activate")
+                            .when(mayChange)));
         }
-        return Html.of("""
+        return Html.of(
+                """
                 <section><h2>Access keys</h2>{}{}</section>
-                """, Table.of("Access keys", List.of("Access key ID", "Status", "Last used", "-Actions"), rows, "No access keys. " + user + " cannot log in without one."), Html.of("""
+                """,
+                Table.of(
+                        "Access keys",
+                        List.of("Access key ID", "Status", "Last used", "-Actions"),
+                        rows,
+                        "No access keys. " + user + " cannot log in without one."),
+                Html.of("""
                 <form method="post" action="key-create"><input type="hidden" name="user" value="{}">
                 <button class="main">Create access key</button>
                 </form>""", user).when(context.session().mayAnywhere("iam:CreateAccessKey")));
@@ -51,7 +64,8 @@ final class KeyPages {
 
     private Html lastUse(PageContext context, String key) throws IOException {
         try {
-            String time = iam.call(context, "GetAccessKeyLastUsed", "AccessKeyId", key).text("LastUsedDate");
+            String time = iam.call(context, "GetAccessKeyLastUsed", "AccessKeyId", key)
+                    .text("LastUsedDate");
             return time.isEmpty() ? Html.of("<span class=\"quiet\">Never</span>") : Amounts.time(Instant.parse(time));
         } catch (HttpException rejected) {
             return Html.of("–");
@@ -65,7 +79,10 @@ final class KeyPages {
         Part key = iam.call(context, "CreateAccessKey", "UserName", user);
         String id = key.text("AccessKeyId");
         String secret = key.text("SecretAccessKey");
-        return context.show("Access key created for " + user, "", Html.of("""
+        return context.show(
+                "Access key created for " + user,
+                "",
+                Html.of("""
                 <p><strong>Save the secret key now. You cannot view it again later.</strong></p>
                 <dl class="facts"><dt>Access key<dd><code>{}</code><dt>Secret key<dd><code>{}</code></dl>
                 <h2>Environment variables</h2><pre tabindex="0" aria-label="Environment variables">export AWS_ACCESS_KEY_ID={}
@@ -84,11 +101,15 @@ final class KeyPages {
         String user = context.required("user");
         String key = context.required("key");
         String to = context.required("to");
-        if (key.equals(context.session().key().id())) throw new HttpException(400,
-                "you cannot modify the access key that you are logged in with;" + " log in with a different key first");
+        if (key.equals(context.session().key().id()))
+            throw new HttpException(
+                    400,
+                    "you cannot modify the access key that you are logged in with;"
+                            + " log in with a different key first");
         context.audit("access key " + key + " of user " + user + ": " + to);
         if (to.equals("Deleted")) iam.call(context, "DeleteAccessKey", "UserName", user, "AccessKeyId", key);
         else iam.call(context, "UpdateAccessKey", "UserName", user, "AccessKeyId", key, "Status", to);
-        return context.done(to.equals("Active") ? "Access key activated." : "Access key revoked.", UserPages.link(user));
+        return context.done(
+                to.equals("Active") ? "Access key activated." : "Access key revoked.", UserPages.link(user));
     }
 }

@@ -1,7 +1,7 @@
 package dev.kelpfs.console.user;
 
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.http.HttpException;
 import java.io.IOException;
 
@@ -15,7 +15,8 @@ record PolicyHolder(String kind, String name) {
     static final String GROUP = "Group";
 
     PolicyHolder {
-        if (!kind.equals(USER) && !kind.equals(GROUP)) throw new HttpException(400, "kind must be User or Group, got " + kind);
+        if (!kind.equals(USER) && !kind.equals(GROUP))
+            throw new HttpException(400, "kind must be User or Group, got " + kind);
     }
 
     /** Returns the holder that the submitted form refers to. */

@@ -4,8 +4,8 @@ import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
@@ -39,13 +39,19 @@ final class PolicyPages {
     }
 
     List<Page> all() {
-        return List.of(Page.of("policies", "", this::list), Page.of("policy", "", this::show), Page.of("policy-create", "", this::create),
-                Page.of("policy-store", "", this::store), Page.of("policy-delete", "", this::delete));
+        return List.of(
+                Page.of("policies", "", this::list),
+                Page.of("policy", "", this::show),
+                Page.of("policy-create", "", this::create),
+                Page.of("policy-store", "", this::store),
+                Page.of("policy-delete", "", this::delete));
     }
 
     /** Renders the policy document editor. */
     static Html editor(String document) {
-        return Html.of("<textarea name=\"document\" rows=\"16\" required spellcheck=\"false\" aria-label=\"Policy" + " JSON\">{}</textarea>",
+        return Html.of(
+                "<textarea name=\"document\" rows=\"16\" required spellcheck=\"false\" aria-label=\"Policy"
+                        + " JSON\">{}</textarea>",
                 document);
     }
 
@@ -64,18 +70,30 @@ final class PolicyPages {
         List<Html> rows = new ArrayList<>();
         for (Part policy : page.members("Policies")) {
             String arn = policy.text("Arn");
-            rows.add(Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a><td>{}", link(arn), policy.text("PolicyName"),
-                    isBuiltIn(arn) ? Html.of("<span class=\"quiet\">Built-in</span>")
+            rows.add(Html.of(
+                    "<tr><th scope=\"row\"><a href=\"{}\">{}</a><td>{}",
+                    link(arn),
+                    policy.text("PolicyName"),
+                    isBuiltIn(arn)
+                            ? Html.of("<span class=\"quiet\">Built-in</span>")
                             : Amounts.time(Instant.parse(policy.text("UpdateDate")))));
         }
         String next = page.text("Marker");
-        return context.show("Policies", "s3.policy -list", Html.of("""
+        return context.show(
+                "Policies",
+                "s3.policy -list",
+                Html.of(
+                        """
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a></ol></nav>
                 {}{}
                 <section><h2>Create policy</h2><form method="post" action="policy-create" class="stack">{}{}
                 <p><button class="main">Save policy</button></p></form></section>
-                """, Table.of("Policies", List.of("Name", "Last modified"), rows, "No policies yet."),
-                Table.more(PageLinks.to("policies", "after", next), "Next page").when(!next.isEmpty()), nameField(), editor(EXAMPLE)));
+                """,
+                        Table.of("Policies", List.of("Name", "Last modified"), rows, "No policies yet."),
+                        Table.more(PageLinks.to("policies", "after", next), "Next page")
+                                .when(!next.isEmpty()),
+                        nameField(),
+                        editor(EXAMPLE)));
     }
 
     private static boolean isBuiltIn(String arn) {
@@ -88,7 +106,8 @@ final class PolicyPages {
         String document = document(context, arn, policy.text("DefaultVersionId"));
         Part entities = iam.call(context, "ListEntitiesForPolicy", "PolicyArn", arn);
         List<Html> holders = new ArrayList<>();
-        for (Part user : entities.members("PolicyUsers")) holders.add(holder(new PolicyHolder(PolicyHolder.USER, user.text("UserName"))));
+        for (Part user : entities.members("PolicyUsers"))
+            holders.add(holder(new PolicyHolder(PolicyHolder.USER, user.text("UserName"))));
         for (Part group : entities.members("PolicyGroups")) {
             holders.add(holder(new PolicyHolder(PolicyHolder.GROUP, group.text("GroupName"))));
         }
@@ -99,12 +118,20 @@ final class PolicyPages {
                 <input type="hidden" name="arn" value="{}"><p>Detach the policy from all users and groups first.</p>
                 <button class="danger">Delete</button></form></details>
                 """, arn, editor(document), arn);
-        return context.show(policy.text("PolicyName"), PageContext.command("s3.policy -get -name=", policy.text("PolicyName")), Html.of("""
+        return context.show(
+                policy.text("PolicyName"),
+                PageContext.command("s3.policy -get -name=", policy.text("PolicyName")),
+                Html.of(
+                        """
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a><li><a href="policies">Policies</a></ol></nav>
                 <dl class="facts"><dt>ARN<dd><code>{}</code><dt>Attached to<dd>{}</dl>
                 {}
-                """, arn, holders.isEmpty() ? "None" : Html.join(holders),
-                isBuiltIn(arn) ? Html.of("<pre tabindex=\"0\" aria-label=\"Policy\">{}</pre>", document) : change));
+                """,
+                        arn,
+                        holders.isEmpty() ? "None" : Html.join(holders),
+                        isBuiltIn(arn)
+                                ? Html.of("<pre tabindex=\"0\" aria-label=\"Policy\">{}</pre>", document)
+                                : change));
     }
 
     private static Html holder(PolicyHolder holder) {
@@ -112,14 +139,16 @@ final class PolicyPages {
     }
 
     private String document(PageContext context, String arn, String version) throws IOException {
-        return Iam.document(iam.call(context, "GetPolicyVersion", "PolicyArn", arn, "VersionId", version).text("Document"));
+        return Iam.document(iam.call(context, "GetPolicyVersion", "PolicyArn", arn, "VersionId", version)
+                .text("Document"));
     }
 
     private Response create(PageContext context) throws IOException {
         String name = context.required("policy");
         String document = context.required("document");
         context.audit("policy " + name + " created: " + document);
-        String arn = iam.call(context, "CreatePolicy", "PolicyName", name, "PolicyDocument", document).text("Arn");
+        String arn = iam.call(context, "CreatePolicy", "PolicyName", name, "PolicyDocument", document)
+                .text("Arn");
         return context.done("Policy created. Attach it from a user or group page.", link(arn));
     }
 
@@ -146,14 +175,17 @@ final class PolicyPages {
     private void deleteOldestVersion(PageContext context, String arn) throws IOException {
         Part oldest = iam.call(context, "ListPolicyVersions", "PolicyArn", arn).members("Versions").stream()
                 .filter(version -> version.text("IsDefaultVersion").equals("false"))
-                .min(Comparator.comparingInt(version -> Integer.parseInt(version.text("VersionId").substring(1)))).orElseThrow();
+                .min(Comparator.comparingInt(
+                        version -> Integer.parseInt(version.text("VersionId").substring(1))))
+                .orElseThrow();
         iam.call(context, "DeletePolicyVersion", "PolicyArn", arn, "VersionId", oldest.text("VersionId"));
     }
 
     private Response delete(PageContext context) throws IOException {
         String arn = context.required("arn");
         context.audit("policy " + arn + " deleted");
-        for (Part version : iam.call(context, "ListPolicyVersions", "PolicyArn", arn).members("Versions")) {
+        for (Part version :
+                iam.call(context, "ListPolicyVersions", "PolicyArn", arn).members("Versions")) {
             if (version.text("IsDefaultVersion").equals("true")) continue;
             iam.call(context, "DeletePolicyVersion", "PolicyArn", arn, "VersionId", version.text("VersionId"));
         }

@@ -11,9 +11,12 @@ import java.util.List;
 /** The policy simulator: shows what a user may do in a bucket, and the deciding statement. */
 public final class PolicySimulatorPage {
     private static final List<List<String>> CHECKS = List.of(
-            List.of("List objects", "s3:ListBucket", ""), List.of("Read objects", "s3:GetObject", "/*"),
-            List.of("Write objects", "s3:PutObject", "/*"), List.of("Delete objects", "s3:DeleteObject", "/*"),
-            List.of("Read previous versions", "s3:GetObjectVersion", "/*"), List.of("Delete bucket", "s3:DeleteBucket", ""),
+            List.of("List objects", "s3:ListBucket", ""),
+            List.of("Read objects", "s3:GetObject", "/*"),
+            List.of("Write objects", "s3:PutObject", "/*"),
+            List.of("Delete objects", "s3:DeleteObject", "/*"),
+            List.of("Read previous versions", "s3:GetObjectVersion", "/*"),
+            List.of("Delete bucket", "s3:DeleteBucket", ""),
             List.of("Edit bucket policy", "s3:PutBucketPolicy", ""));
 
     private final Iam iam;
@@ -50,13 +53,28 @@ public final class PolicySimulatorPage {
         String policy = policies.of(context, bucket);
         List<Html> rows = new ArrayList<>();
         for (List<String> check : CHECKS) {
-            Part result = iam.call(context, "SimulatePrincipalPolicy", "PolicySourceArn", arn, "ActionNames.member.1", check.get(1),
-                    "ResourceArns.member.1", "arn:aws:s3:::" + bucket + check.get(2), "ResourcePolicy", policy);
+            Part result = iam.call(
+                    context,
+                    "SimulatePrincipalPolicy",
+                    "PolicySourceArn",
+                    arn,
+                    "ActionNames.member.1",
+                    check.get(1),
+                    "ResourceArns.member.1",
+                    "arn:aws:s3:::" + bucket + check.get(2),
+                    "ResourcePolicy",
+                    policy);
             boolean isAllowed = result.text("EvalDecision").equals("allowed");
             String reason = result.text("SourcePolicyId");
-            rows.add(Html.of("<tr><th scope=\"row\">{}<td>{}<td class=\"quiet\">{}", check.getFirst(), Table.state(isAllowed ? "good"
-                    : "bad", isAllowed ? "Decision" : "Denied"),
-                    reason.isEmpty() ? isAllowed ? "Allowed by the user's configured actions" : "Implicitly denied (no matching statement)" : reason));
+            rows.add(Html.of(
+                    "<tr><th scope=\"row\">{}<td>{}<td class=\"quiet\">{}",
+                    check.getFirst(),
+                    Table.state(isAllowed ? "good" : "bad", isAllowed ? "Decision" : "Denied"),
+                    reason.isEmpty()
+                            ? isAllowed
+                                    ? "Allowed by the user's configured actions"
+                                    : "Implicitly denied (no matching statement)"
+                            : reason));
         }
         return Table.of("Simulation results", List.of("Action", "Allowed", "Reason"), rows, "");
     }

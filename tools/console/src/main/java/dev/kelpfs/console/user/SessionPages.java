@@ -38,29 +38,55 @@ public final class SessionPages {
 
     private Response list(PageContext context) throws IOException {
         List<ConsoleSession> all = visible(context);
-        List<Html> rows = all.stream().limit(MAX_ROWS).map(each -> row(each, each.id().equals(context.session().id()))).toList();
-        return context.show("Active sessions", seesAll(context.session()) ? "console.session.list" : "", Html.of("""
+        List<Html> rows = all.stream()
+                .limit(MAX_ROWS)
+                .map(each -> row(each, each.id().equals(context.session().id())))
+                .toList();
+        return context.show(
+                "Active sessions",
+                seesAll(context.session()) ? "console.session.list" : "",
+                Html.of(
+                        """
                 {}{}
                 <p class="quiet">Sessions expire after 12 hours, after 1 hour of inactivity,
                 or when their access key is revoked.</p>
-                """, Table.of("Sessions", List.of("User", "Last active", "Client", "Login method", "Started", "-Revoke"), rows, "No active sessions."),
-                Html.of("<p>Showing the {} most recently active of {} sessions.</p>", MAX_ROWS, Amounts.grouped(all.size())).when(all.size() > MAX_ROWS)));
+                """,
+                        Table.of(
+                                "Sessions",
+                                List.of("User", "Last active", "Client", "Login method", "Started", "-Revoke"),
+                                rows,
+                                "No active sessions."),
+                        Html.of(
+                                        "<p>Showing the {} most recently active of {} sessions.</p>",
+                                        MAX_ROWS,
+                                        Amounts.grouped(all.size()))
+                                .when(all.size() > MAX_ROWS)));
     }
 
     private static Html row(ConsoleSession session, boolean isCurrent) {
-        return Html.of("""
+        return Html.of(
+                """
                 <tr><th scope="row">{}<td>{}<td>{} <span class="quiet">{}</span><td>{}<td>{}<td>{}
-                """, session.user(), isCurrent ? "Current session" : Amounts.time(session.used()), session.origin().address(),
-                session.origin().browser(), session.loginMethod(), Amounts.time(session.started()), Html.of("""
+                """,
+                session.user(),
+                isCurrent ? "Current session" : Amounts.time(session.used()),
+                session.origin().address(),
+                session.origin().browser(),
+                session.loginMethod(),
+                Amounts.time(session.started()),
+                Html.of("""
                 <form method="post" action="session-end"><input type="hidden" name="id" value="{}"><button
                 class="danger" aria-label="Revoke session for {} from {}">Revoke</button></form>
-                """, session.id(), session.user(), session.origin().address()).when(!isCurrent));
+                """, session.id(), session.user(), session.origin().address())
+                        .when(!isCurrent));
     }
 
     private Response end(PageContext context) throws IOException {
         String id = context.required("id");
         // Another user's session is reported as not found.
-        ConsoleSession ended = visible(context).stream().filter(each -> each.id().equals(id)).findFirst()
+        ConsoleSession ended = visible(context).stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst()
                 .orElseThrow(() -> new HttpException(404, "this session has already ended"));
         context.audit("session for " + ended.user() + " from " + ended.origin().address() + " revoked");
         sessions.end(id);

@@ -5,8 +5,8 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.page.Page;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
@@ -26,6 +26,7 @@ public final class UserPages {
     @SuppressWarnings("InlineFormatString") // A policy document is easier to read as a named constant.
     private static final String CLUSTER_POLICY = """
             {"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":[%s],"Resource":"*"}]}""";
+
     private static final Map<String, String> ROLES = roles();
 
     private final Iam iam;
@@ -59,8 +60,11 @@ public final class UserPages {
     }
 
     public List<Page> all() {
-        List<Page> all = new ArrayList<>(List.of(Page.of("users", "Users", this::list), Page.of("user", "", this::show),
-                Page.of("user-create", "", this::create), Page.of("user-delete", "", this::delete)));
+        List<Page> all = new ArrayList<>(List.of(
+                Page.of("users", "Users", this::list),
+                Page.of("user", "", this::show),
+                Page.of("user-create", "", this::create),
+                Page.of("user-delete", "", this::delete)));
         all.addAll(keys.all());
         all.addAll(policies.all());
         all.addAll(groups.all());
@@ -83,39 +87,54 @@ public final class UserPages {
         try {
             Part page = iam.call(context, "ListUsers", "Marker", context.parameter("after"));
             for (Part user : page.members("Users")) {
-                rows.add(Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a><td>{}<td><code>{}</code>", link(user.text("UserName")),
-                        user.text("UserName"), Amounts.time(Instant.parse(user.text("CreateDate"))), user.text("Arn")));
+                rows.add(Html.of(
+                        "<tr><th scope=\"row\"><a href=\"{}\">{}</a><td>{}<td><code>{}</code>",
+                        link(user.text("UserName")),
+                        user.text("UserName"),
+                        Amounts.time(Instant.parse(user.text("CreateDate"))),
+                        user.text("Arn")));
             }
             next = page.text("Marker");
         } catch (HttpException rejected) {
             // Users who cannot list users can still view their own page.
             boolean isUser = context.session().identity().principal().isUser();
-            if (rejected.status() == 403) return PageContext.redirect(isUser ? link(ownName(context.session())) : "sessions");
+            if (rejected.status() == 403)
+                return PageContext.redirect(isUser ? link(ownName(context.session())) : "sessions");
             throw rejected;
         }
-        return context.show("Users", "s3.user.list", Html.of("""
+        return context.show(
+                "Users",
+                "s3.user.list",
+                Html.of(
+                        """
                 {}{}{}
                 <p>Use <a href="groups">groups</a> and <a href="policies">policies</a> to manage permissions for many users.
                 View <a href="sessions">active console sessions</a>.</p>
-                """, context.session().mayAnywhere("iam:CreateUser") ? createForm() : Html.NONE,
-                Table.of("Users", List.of("Name", "Created", "ARN"), rows, "No users yet."),
-                Table.more(PageLinks.to("users", "after", next), "Next page").when(!next.isEmpty())));
+                """,
+                        context.session().mayAnywhere("iam:CreateUser") ? createForm() : Html.NONE,
+                        Table.of("Users", List.of("Name", "Created", "ARN"), rows, "No users yet."),
+                        Table.more(PageLinks.to("users", "after", next), "Next page")
+                                .when(!next.isEmpty())));
     }
 
     private static Html createForm() {
-        return Html.of("""
+        return Html.of(
+                """
                 <form method="post" action="user-create" class="line"><input name="name" required maxlength="64"
                 pattern="[A-Za-z0-9_+=,.@\\-]+"
                  placeholder="User name" aria-label="User name" spellcheck="false">
                 <label>Permissions <select name="role">{}</select></label><button class="main">Create user</button></form>
-                """, Html.join(ROLES.entrySet().stream().map(role -> Html.of("<option value=\"{}\">{}", role.getKey(), role.getValue()))));
+                """,
+                Html.join(ROLES.entrySet().stream()
+                        .map(role -> Html.of("<option value=\"{}\">{}", role.getKey(), role.getValue()))));
     }
 
     /** Returns the URL of the user with exactly this name, or empty if there is none or access is denied. */
     public Optional<String> find(PageContext context, String name) throws IOException {
         if (!name.matches("[A-Za-z0-9_+=,.@-]+")) return Optional.empty();
         try {
-            return Optional.of(link(iam.call(context, "GetUser", "UserName", name).text("UserName")));
+            return Optional.of(
+                    link(iam.call(context, "GetUser", "UserName", name).text("UserName")));
         } catch (HttpException unknown) {
             return Optional.empty();
         }
@@ -139,7 +158,7 @@ public final class UserPages {
                 attach(context, name, "AmazonS3FullAccess");
                 put(context, name, "\"kelp:Read\",\"kelp:Repair\"");
             }
-            default -> { }
+            default -> {}
         }
         return context.done("User " + name + " created. Next, create an access key.", link(name));
     }
@@ -149,7 +168,15 @@ public final class UserPages {
     }
 
     private void put(PageContext context, String user, String actions) throws IOException {
-        iam.call(context, "PutUserPolicy", "UserName", user, "PolicyName", "cluster", "PolicyDocument", CLUSTER_POLICY.formatted(actions));
+        iam.call(
+                context,
+                "PutUserPolicy",
+                "UserName",
+                user,
+                "PolicyName",
+                "cluster",
+                "PolicyDocument",
+                CLUSTER_POLICY.formatted(actions));
     }
 
     private Response show(PageContext context) throws IOException {
@@ -158,42 +185,65 @@ public final class UserPages {
         boolean maySeeGroups = session.mayAnywhere("iam:GetGroup");
         List<Html> groups = iam.call(context, "ListGroupsForUser", "UserName", name).members("Groups").stream()
                 .map(group -> group.text("GroupName"))
-                .map(group -> maySeeGroups ? Html.of("<a href=\"{}\">{}</a>", GroupPages.link(group), group)
-                        : Html.of("{}", group)).toList();
-        return context.show(name, PageContext.command("s3.user.show -name=", name), Html.of("""
+                .map(group -> maySeeGroups
+                        ? Html.of("<a href=\"{}\">{}</a>", GroupPages.link(group), group)
+                        : Html.of("{}", group))
+                .toList();
+        return context.show(
+                name,
+                PageContext.command("s3.user.show -name=", name),
+                Html.of(
+                        """
                 {}
                 <dl class="facts"><dt>Groups<dd>{}{}</dl>
                 {}
                 {}
                 {}
                 {}
-                """, Html.of("<nav class=\"path\" aria-label=\"Breadcrumb\"><ol><li><a" + " href=\"users\">Users</a></ol></nav>")
-                        .when(session.mayAnywhere("iam:ListUsers")), groups.isEmpty() ? "None" : Html.join(groups),
-                new Html("<dt>Console<dd><a href=\"sessions\">Your sessions</a>").when(name.equals(ownName(session))), keys.of(context, name),
-                policies.of(context, new PolicyHolder(PolicyHolder.USER, name)),
-                session.mayAnywhere("iam:SimulatePrincipalPolicy") ? simulator.of(context, name) : Html.NONE, Html.of("""
+                """,
+                        Html.of("<nav class=\"path\" aria-label=\"Breadcrumb\"><ol><li><a"
+                                        + " href=\"users\">Users</a></ol></nav>")
+                                .when(session.mayAnywhere("iam:ListUsers")),
+                        groups.isEmpty() ? "None" : Html.join(groups),
+                        new Html("<dt>Console<dd><a href=\"sessions\">Your sessions</a>")
+                                .when(name.equals(ownName(session))),
+                        keys.of(context, name),
+                        policies.of(context, new PolicyHolder(PolicyHolder.USER, name)),
+                        session.mayAnywhere("iam:SimulatePrincipalPolicy") ? simulator.of(context, name) : Html.NONE,
+                        Html.of("""
                 <details class="menu danger"><summary>Delete user</summary><form method="post" action="user-delete" class="stack">
                 <input type="hidden" name="name" value="{}">
                 <p>Applications using access keys for {} will lose access immediately.</p>
                 <button class="danger">Delete {}</button></form></details>
-                """, name, name, name).when(!name.equals(ownName(session)) && session.mayAnywhere("iam:DeleteUser"))));
+                """, name, name, name)
+                                .when(!name.equals(ownName(session)) && session.mayAnywhere("iam:DeleteUser"))));
     }
 
     private Response delete(PageContext context) throws IOException {
         String name = context.required("name");
-        if (name.equals(ownName(context.session()))) throw new HttpException(400, "you cannot delete your own user (" + name + "); ask another administrator");
+        if (name.equals(ownName(context.session())))
+            throw new HttpException(400, "you cannot delete your own user (" + name + "); ask another administrator");
         context.audit("user " + name + " deleted");
         // IAM deletes a user only once its keys, policies and group memberships are gone.
         for (Part key : iam.call(context, "ListAccessKeys", "UserName", name).members("AccessKeyMetadata")) {
             iam.call(context, "DeleteAccessKey", "UserName", name, "AccessKeyId", key.text("AccessKeyId"));
         }
-        for (Part policy : iam.call(context, "ListAttachedUserPolicies", "UserName", name).members("AttachedPolicies")) {
+        for (Part policy :
+                iam.call(context, "ListAttachedUserPolicies", "UserName", name).members("AttachedPolicies")) {
             iam.call(context, "DetachUserPolicy", "UserName", name, "PolicyArn", policy.text("PolicyArn"));
         }
-        for (Part policy : iam.call(context, "ListUserPolicies", "UserName", name).members("PolicyNames")) {
-            iam.call(context, "DeleteUserPolicy", "UserName", name, "PolicyName", policy.element().getTextContent());
+        for (Part policy :
+                iam.call(context, "ListUserPolicies", "UserName", name).members("PolicyNames")) {
+            iam.call(
+                    context,
+                    "DeleteUserPolicy",
+                    "UserName",
+                    name,
+                    "PolicyName",
+                    policy.element().getTextContent());
         }
-        for (Part group : iam.call(context, "ListGroupsForUser", "UserName", name).members("Groups")) {
+        for (Part group :
+                iam.call(context, "ListGroupsForUser", "UserName", name).members("Groups")) {
             iam.call(context, "RemoveUserFromGroup", "UserName", name, "GroupName", group.text("GroupName"));
         }
         iam.call(context, "DeleteUser", "UserName", name);

@@ -27,7 +27,9 @@ public record Check(String question, Verdict verdict, String reason, String next
 
     /** The result of a check. */
     public enum Verdict {
-        GOOD("pass"), BAD("fail"), UNKNOWN("unknown");
+        GOOD("pass"),
+        BAD("fail"),
+        UNKNOWN("unknown");
 
         private final String text;
 

@@ -37,9 +37,11 @@ public record RejectedRequest(Instant time, String who, String what, EntryPath p
             String key = request.path("key").asString("");
             EntryPath bucket = files.buckets().child(request.path("bucket").asString(""));
             return Optional.of(new RejectedRequest(
-                    Instant.parse(request.path("time").asString("")), request.path("who").asString(""),
+                    Instant.parse(request.path("time").asString("")),
+                    request.path("who").asString(""),
                     request.path("what").asString(""),
-                    key.isEmpty() ? bucket : EntryPath.parse(bucket + "/" + key), request.path("code").asString(""),
+                    key.isEmpty() ? bucket : EntryPath.parse(bucket + "/" + key),
+                    request.path("code").asString(""),
                     request.path("reason").asString("")));
         } catch (JacksonException | DateTimeException | IllegalArgumentException corrupt) {
             throw new IOException("cannot read the stored record of request " + id, corrupt);
@@ -51,6 +53,7 @@ public record RejectedRequest(Instant time, String who, String what, EntryPath p
      * it}.
      */
     public String text() {
-        return what + " on " + path + (who.isEmpty() ? "" : " by " + who) + " was rejected: " + code + (reason.isEmpty() ? "" : ", " + reason);
+        return what + " on " + path + (who.isEmpty() ? "" : " by " + who) + " was rejected: " + code
+                + (reason.isEmpty() ? "" : ", " + reason);
     }
 }

@@ -2,8 +2,8 @@ package dev.kelpfs.console.why;
 
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.login.LoginSession;
+import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.why.Check.Remedy;
@@ -36,27 +36,45 @@ public final class WhyPage {
     private Response show(PageContext context) throws IOException {
         String where = context.parameter("where");
         String user = context.parameter("user");
-        return context.show("Write diagnostics", "", Html.of("""
+        return context.show(
+                "Write diagnostics",
+                "",
+                Html.of(
+                        """
                 <form method="get" action="why" class="line">
                 <input name="where" value="{}" required placeholder="Bucket, path (e.g. /buckets/a/b.txt) or request ID"
                 aria-label="Bucket, path or request ID" spellcheck="false">
                 <input name="user" value="{}" placeholder="User (optional, to check permissions)" aria-label="User" spellcheck="false">
                 <button class="main">Run checks</button></form>
                 {}
-                """, where, user, where.isEmpty()
-                        ? Html.of("<p class=\"quiet\">Find out why a write fails. Checks run in the same order as" + " for a real write.</p>")
-                        : RejectedRequest.isId(where) ? ofRequest(context.session(), where)
-                        : findings(context.session(), where, user)));
+                """,
+                        where,
+                        user,
+                        where.isEmpty()
+                                ? Html.of(
+                                        "<p class=\"quiet\">Find out why a write fails. Checks run in the same order as"
+                                                + " for a real write.</p>")
+                                : RejectedRequest.isId(where)
+                                        ? ofRequest(context.session(), where)
+                                        : findings(context.session(), where, user)));
     }
 
     private Html ofRequest(LoginSession session, String id) throws IOException {
         Optional<RejectedRequest> rejected = checks.rejected(id);
         if (rejected.isEmpty()) {
-            return Html.of("<p class=\"empty\">No rejected write request found with this ID. S3 gateways retain them for" + " one hour.</p>");
+            return Html.of(
+                    "<p class=\"empty\">No rejected write request found with this ID. S3 gateways retain them for"
+                            + " one hour.</p>");
         }
-        return Html.of("<p class=\"problem\">{}</p><p>Request time: {}. Current check results:</p>{}", rejected.get().text(),
-                Amounts.time(rejected.get().time()), findings(
-                session, checks.of(rejected.get()), rejected.get().path().toString(), rejected.get().who()));
+        return Html.of(
+                "<p class=\"problem\">{}</p><p>Request time: {}. Current check results:</p>{}",
+                rejected.get().text(),
+                Amounts.time(rejected.get().time()),
+                findings(
+                        session,
+                        checks.of(rejected.get()),
+                        rejected.get().path().toString(),
+                        rejected.get().who()));
     }
 
     private Html findings(LoginSession session, String where, String user) throws IOException {
@@ -68,30 +86,43 @@ public final class WhyPage {
     }
 
     private static Html findings(LoginSession session, List<Check> found, String where, String user) {
-        Optional<Check> first = found.stream().filter(check -> check.verdict() == Check.Verdict.BAD).findFirst();
-        return Html.of("""
+        Optional<Check> first = found.stream()
+                .filter(check -> check.verdict() == Check.Verdict.BAD)
+                .findFirst();
+        return Html.of(
+                """
                 <section class="health {}"><h2>{}</h2><p>{}</p>{}</section>
                 <ol class="checks">{}</ol>
                 {}
-                """, first.isPresent() ? "bad" : "good", first.map(check -> "Write blocked: " + check.reason())
-                        .orElse("All checks passed"),
+                """,
+                first.isPresent() ? "bad" : "good",
+                first.map(check -> "Write blocked: " + check.reason()).orElse("All checks passed"),
                 first.map(Check::nextStep).orElse("Writes to " + where + " should succeed."),
-                first.flatMap(Check::remedy).map(remedy -> button(session, remedy)).orElse(Html.NONE),
-                Html.join(found.stream().map(check -> Html.of(
-                        "<li class=\"{}\"><strong>{}</strong> <span class=\"state {}\">{}</span><br>{}", check.verdict().name()
-                        .toLowerCase(java.util.Locale.ROOT),
-                        check.question(), switch (check.verdict()) {
-                            case GOOD -> "good";
-                            case BAD -> "bad";
-                            case UNKNOWN -> "fair";
-                        }, check.verdict().text(), check.reason()))), command(where, user));
+                first.flatMap(Check::remedy)
+                        .map(remedy -> button(session, remedy))
+                        .orElse(Html.NONE),
+                Html.join(found.stream()
+                        .map(check -> Html.of(
+                                "<li class=\"{}\"><strong>{}</strong> <span class=\"state {}\">{}</span><br>{}",
+                                check.verdict().name().toLowerCase(java.util.Locale.ROOT),
+                                check.question(),
+                                switch (check.verdict()) {
+                                    case GOOD -> "good";
+                                    case BAD -> "bad";
+                                    case UNKNOWN -> "fair";
+                                },
+                                check.verdict().text(),
+                                check.reason()))),
+                command(where, user));
     }
 
     private static Html button(LoginSession session, Remedy remedy) {
         return switch (remedy) {
-            case Remedy.Open(var text, var page) -> Html.of("<p><a class=\"button\" href=\"{}\">{}</a></p>", page, text);
-            case Remedy.Run(var text, var action, var field, var value) -> JobPages.button(action, text, field, value)
-                    .when(session.may(Permission.CONFIGURE) && session.may(Permission.REPAIR));
+            case Remedy.Open(var text, var page) ->
+                Html.of("<p><a class=\"button\" href=\"{}\">{}</a></p>", page, text);
+            case Remedy.Run(var text, var action, var field, var value) ->
+                JobPages.button(action, text, field, value)
+                        .when(session.may(Permission.CONFIGURE) && session.may(Permission.REPAIR));
         };
     }
 

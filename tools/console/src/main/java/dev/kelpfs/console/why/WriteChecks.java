@@ -76,9 +76,14 @@ public final class WriteChecks {
         Optional<Entry> entry = Optional.empty();
         if (bucket.isPresent()) {
             entry = files.find(files.buckets().child(bucket.get()));
-            checks.add(entry.isPresent() ? Check.good("Bucket exists", "bucket " + bucket.get() + " found")
-                    : Check.bad("Bucket exists", "bucket " + bucket.get() + " does not exist", "Create the bucket, or check the name")
-                    .with(new Remedy.Open("View buckets", "buckets")));
+            checks.add(
+                    entry.isPresent()
+                            ? Check.good("Bucket exists", "bucket " + bucket.get() + " found")
+                            : Check.bad(
+                                            "Bucket exists",
+                                            "bucket " + bucket.get() + " does not exist",
+                                            "Create the bucket, or check the name")
+                                    .with(new Remedy.Open("View buckets", "buckets")));
             if (entry.isEmpty()) return checks;
         }
         if (!user.isEmpty()) checks.addAll(permissions(path, bucket, entry, user));
@@ -95,12 +100,18 @@ public final class WriteChecks {
         if (identities.get().named(ANONYMOUS).isPresent()) return of(rejected.path(), ANONYMOUS);
         List<Check> checks = new ArrayList<>(of(rejected.path(), ""));
         Optional<String> bucket = bucket(rejected.path());
-        Optional<Entry> entry = bucket.isEmpty() ? Optional.empty() : files.find(files.buckets().child(bucket.get()));
-        PolicyRequest unsigned = new PolicyRequest(List.of("*"), "s3:PutObject", "arn:aws:s3:::" + bucket.orElse("") + "/x",
-                name -> List.of());
-        if (bucketPolicy(entry).filter(policy -> policy.decide(unsigned) == Decision.ALLOW).isEmpty()) {
-            checks.addFirst(Check.bad("Request is authenticated", "the request was not signed with a valid access key",
-                    "Sign requests with an access key (see Users), or allow anonymous writes in the bucket" + " policy")
+        Optional<Entry> entry =
+                bucket.isEmpty() ? Optional.empty() : files.find(files.buckets().child(bucket.get()));
+        PolicyRequest unsigned = new PolicyRequest(
+                List.of("*"), "s3:PutObject", "arn:aws:s3:::" + bucket.orElse("") + "/x", name -> List.of());
+        if (bucketPolicy(entry)
+                .filter(policy -> policy.decide(unsigned) == Decision.ALLOW)
+                .isEmpty()) {
+            checks.addFirst(Check.bad(
+                            "Request is authenticated",
+                            "the request was not signed with a valid access key",
+                            "Sign requests with an access key (see Users), or allow anonymous writes in the bucket"
+                                    + " policy")
                     .with(new Remedy.Open("View users", "users")));
         }
         return checks;
@@ -110,9 +121,13 @@ public final class WriteChecks {
         String question = "Path is writable";
         if (!rule.getReadOnly()) return Check.good(question, "no read-only rule applies");
         String prefix = rule.getLocationPrefix();
-        Check found = Check.bad(question, "the rule for " + prefix + " is read-only",
+        Check found = Check.bad(
+                question,
+                "the rule for " + prefix + " is read-only",
                 "fs.configure -locationPrefix=" + prefix + " -readOnly=false -apply");
-        return prefix.matches(JobPages.PATH) ? found.with(new Remedy.Run("Make path writable", "writable-path", "path", prefix)) : found;
+        return prefix.matches(JobPages.PATH)
+                ? found.with(new Remedy.Run("Make path writable", "writable-path", "path", prefix))
+                : found;
     }
 
     private static Remedy settings(String bucket) {
@@ -126,48 +141,75 @@ public final class WriteChecks {
     private Optional<String> bucket(EntryPath path) {
         String buckets = files.buckets() + "/";
         return (path + "/").startsWith(buckets) && !path.equals(files.buckets())
-                ? Optional.of(path.toString().substring(buckets.length()).split("/", 2)[0]) : Optional.empty();
+                ? Optional.of(path.toString().substring(buckets.length()).split("/", 2)[0])
+                : Optional.empty();
     }
 
     private List<Check> permissions(EntryPath path, Optional<String> bucket, Optional<Entry> entry, String user) {
         Optional<Identity> found = identities.get().named(user);
         if (found.isEmpty()) {
-            return List.of(Check.bad("User exists", "user " + user + " does not exist or is disabled", "Check the Users page")
-                    .with(new Remedy.Open("View users", "users")));
+            return List.of(
+                    Check.bad("User exists", "user " + user + " does not exist or is disabled", "Check the Users page")
+                            .with(new Remedy.Open("View users", "users")));
         }
         Check known = Check.good("User exists", "user " + user + " exists and is enabled");
         if (bucket.isEmpty()) return List.of(known);
-        String key = path.toString().substring(files.buckets().child(bucket.get()).toString().length()).replaceFirst("^/", "");
+        String key = path.toString()
+                .substring(files.buckets().child(bucket.get()).toString().length())
+                .replaceFirst("^/", "");
         Identity identity = found.get();
-        PolicyRequest request = new PolicyRequest(identities.get().principals(identity, false), "s3:PutObject",
-                "arn:aws:s3:::" + bucket.get() + "/" + (key.isEmpty() ? "x" : key), name -> List.of());
+        PolicyRequest request = new PolicyRequest(
+                identities.get().principals(identity, false),
+                "s3:PutObject",
+                "arn:aws:s3:::" + bucket.get() + "/" + (key.isEmpty() ? "x" : key),
+                name -> List.of());
         String question = "Policies allow the write";
         Optional<Policy.Reason> own = identity.explain(request);
         Optional<Policy.Reason> fromBucketPolicy = bucketPolicy(entry).flatMap(policy -> policy.explain(request));
-        Optional<Policy.Reason> denial = List.of(own, fromBucketPolicy).stream().flatMap(Optional::stream)
-                .filter(reason -> reason.decision() == Decision.DENY).findFirst();
+        Optional<Policy.Reason> denial = List.of(own, fromBucketPolicy).stream()
+                .flatMap(Optional::stream)
+                .filter(reason -> reason.decision() == Decision.DENY)
+                .findFirst();
         if (denial.isPresent()) {
-            return List.of(known, Check.bad(question, "explicitly denied by " + denial.get(), "Edit or remove that statement")
-                    .with(denial.equals(own) ? permissions(user) : settings(bucket.get())));
+            return List.of(
+                    known,
+                    Check.bad(question, "explicitly denied by " + denial.get(), "Edit or remove that statement")
+                            .with(denial.equals(own) ? permissions(user) : settings(bucket.get())));
         }
-        boolean isCrossAccount = entry.isPresent() && identities.get().isCrossAccount(identity, ObjectAttributes.owner(entry.get()));
+        boolean isCrossAccount =
+                entry.isPresent() && identities.get().isCrossAccount(identity, ObjectAttributes.owner(entry.get()));
         if (isCrossAccount && fromBucketPolicy.isEmpty()) {
-            return List.of(known, Check.bad(question, "the bucket belongs to another account, and its policy does not allow " + user + " to write",
-                    "Grant s3:PutObject to " + identity.principal().arn() + " in the bucket policy")
+            return List.of(
+                    known,
+                    Check.bad(
+                                    question,
+                                    "the bucket belongs to another account, and its policy does not allow " + user
+                                            + " to write",
+                                    "Grant s3:PutObject to "
+                                            + identity.principal().arn() + " in the bucket policy")
                             .with(settings(bucket.get())));
         }
         Optional<Policy.Reason> permit = isCrossAccount ? own : own.or(() -> fromBucketPolicy);
         if (permit.isPresent()) return List.of(known, Check.good(question, "allowed by " + permit.get()));
-        if (identity.isAllowed(ActionKind.WRITE, bucket.get(), key)) return List.of(known, Check.good(question, "user " + user + " has the Write action"));
-        return List.of(known, Check.bad(question, "no policy allows " + user + " to write here",
-                "Attach a policy that allows s3:PutObject on arn:aws:s3:::" + bucket.get() + "/*").with(permissions(user)));
+        if (identity.isAllowed(ActionKind.WRITE, bucket.get(), key))
+            return List.of(known, Check.good(question, "user " + user + " has the Write action"));
+        return List.of(
+                known,
+                Check.bad(
+                                question,
+                                "no policy allows " + user + " to write here",
+                                "Attach a policy that allows s3:PutObject on arn:aws:s3:::" + bucket.get() + "/*")
+                        .with(permissions(user)));
     }
 
     private static Optional<Policy> bucketPolicy(Optional<Entry> bucket) {
-        ByteString document = bucket.map(entry -> entry.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
+        ByteString document = bucket.map(
+                        entry -> entry.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
                 .orElse(ByteString.EMPTY);
-        return document.isEmpty() ? Optional.empty()
-                : Optional.of(Policy.stored(document.toStringUtf8(), problem -> { }).named("the bucket"));
+        return document.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Policy.stored(document.toStringUtf8(), problem -> {}).named("the bucket"));
     }
 
     /** Returns the storage rule that applies to the path, which is the one with the longest prefix. */
@@ -176,12 +218,15 @@ public final class WriteChecks {
         if (file.isEmpty()) return PathConf.getDefaultInstance();
         FilerConf.Builder rules = FilerConf.newBuilder();
         try (InputStream content = files.open(file.get().getChunksList(), 0, EntryContent.size(file.get()))) {
-            byte[] text = file.get().getContent().isEmpty() ? content.readAllBytes() : file.get().getContent().toByteArray();
+            byte[] text = file.get().getContent().isEmpty()
+                    ? content.readAllBytes()
+                    : file.get().getContent().toByteArray();
             JsonFormat.parser().ignoringUnknownFields().merge(new String(text, UTF_8), rules);
         } catch (InvalidProtocolBufferException corrupt) {
             throw new IOException("cannot parse the rules in " + RULES + ": " + corrupt.getMessage(), corrupt);
         }
-        return rules.getLocationsList().stream().filter(rule -> path.toString().startsWith(rule.getLocationPrefix())
+        return rules.getLocationsList().stream()
+                .filter(rule -> path.toString().startsWith(rule.getLocationPrefix())
                         || (path + "/").equals(rule.getLocationPrefix()))
                 .max(Comparator.comparing((PathConf rule) -> rule.getReadOnly())
                         .thenComparingInt(rule -> rule.getLocationPrefix().length()))
@@ -198,23 +243,44 @@ public final class WriteChecks {
             return Check.unknown(question, "cannot get the bucket size from the masters: " + unreachable.getMessage());
         }
         String of = Amounts.bytes(used) + " of " + Amounts.bytes(bucket.getQuota()) + " used";
-        return used < bucket.getQuota() ? Check.good(question, of)
-                : Check.bad(question, of, "Delete objects, or raise the quota with s3.bucket.quota -name=" + bucket.getName() + " -sizeMB=…")
+        return used < bucket.getQuota()
+                ? Check.good(question, of)
+                : Check.bad(
+                                question,
+                                of,
+                                "Delete objects, or raise the quota with s3.bucket.quota -name=" + bucket.getName()
+                                        + " -sizeMB=…")
                         .with(settings(bucket.getName()));
     }
 
     private Check assignment(String collection, PathConf rule) {
         String question = "A writable volume is available";
-        AssignRequest request = AssignRequest.newBuilder().setCount(1).setCollection(collection).setReplication(rule.getReplication())
-                .setTtl(rule.getTtl()).setDiskType(rule.getDiskType()).setDataCenter(rule.getDataCenter()).setRack(rule.getRack()).build();
+        AssignRequest request = AssignRequest.newBuilder()
+                .setCount(1)
+                .setCollection(collection)
+                .setReplication(rule.getReplication())
+                .setTtl(rule.getTtl())
+                .setDiskType(rule.getDiskType())
+                .setDataCenter(rule.getDataCenter())
+                .setRack(rule.getRack())
+                .build();
         try {
-            AssignResponse response = masters.callLeader("volume assignment", MasterRpc.SHORT, stub -> stub.assign(request));
+            AssignResponse response =
+                    masters.callLeader("volume assignment", MasterRpc.SHORT, stub -> stub.assign(request));
             if (response.getError().isEmpty()) {
-                return Check.good(question, "assigned to volume " + response.getFid().split(",")[0] + " on " + response.getLocation().getUrl());
+                return Check.good(
+                        question,
+                        "assigned to volume " + response.getFid().split(",")[0] + " on "
+                                + response.getLocation().getUrl());
             }
-            return Check.bad(question, cause(response.getError()), "Check the Servers and Volumes pages").with(SERVERS);
+            return Check.bad(question, cause(response.getError()), "Check the Servers and Volumes pages")
+                    .with(SERVERS);
         } catch (ServerCallException rejected) {
-            return Check.bad(question, cause(String.valueOf(rejected.getMessage())), "Check the Servers and Volumes pages").with(SERVERS);
+            return Check.bad(
+                            question,
+                            cause(String.valueOf(rejected.getMessage())),
+                            "Check the Servers and Volumes pages")
+                    .with(SERVERS);
         }
     }
 
@@ -223,6 +289,7 @@ public final class WriteChecks {
      * {@code failed to find writable volumes for …: error: no space}.
      */
     private static String cause(String message) {
-        return message.substring(message.lastIndexOf("error: ") + (message.contains("error: ") ? "error: ".length() : 1));
+        return message.substring(
+                message.lastIndexOf("error: ") + (message.contains("error: ") ? "error: ".length() : 1));
     }
 }

@@ -25,25 +25,63 @@ public final class JobPages {
     private record Action(Permission permission, String command, Map<String, String> values) {}
 
     private static final Map<String, Action> ACTIONS = Map.ofEntries(
-            Map.entry("vacuum", new Action(Permission.REPAIR, "volume.vacuum -garbageThreshold=0 -volumeId={volume}", Map.of("volume", NUMBER))),
+            Map.entry(
+                    "vacuum",
+                    new Action(
+                            Permission.REPAIR,
+                            "volume.vacuum -garbageThreshold=0 -volumeId={volume}",
+                            Map.of("volume", NUMBER))),
             Map.entry("vacuum-all", new Action(Permission.REPAIR, "volume.vacuum -garbageThreshold=0.1", Map.of())),
-            Map.entry("scrub", new Action(Permission.REPAIR, "volume.scrub -volumeId={volume}", Map.of("volume", NUMBER))),
+            Map.entry(
+                    "scrub",
+                    new Action(Permission.REPAIR, "volume.scrub -volumeId={volume}", Map.of("volume", NUMBER))),
             Map.entry("repair", new Action(Permission.REPAIR, "volume.fix.replication -apply", Map.of())),
             Map.entry("balance", new Action(Permission.REPAIR, "volume.balance -apply", Map.of())),
-            Map.entry("readonly", new Action(Permission.REPAIR, "volume.mark -node={server} -volumeId={volume} -readonly",
-                    Map.of("server", SERVER, "volume", NUMBER))),
-            Map.entry("writable", new Action(Permission.REPAIR, "volume.mark -node={server} -volumeId={volume} -writable",
-                    Map.of("server", SERVER, "volume", NUMBER))),
-            Map.entry("move", new Action(Permission.REPAIR, "volume.move -source={server} -target={target} -volumeId={volume}",
-                    Map.of("server", SERVER, "target", SERVER, "volume", NUMBER))),
-            Map.entry("maintenance-on", new Action(Permission.CONFIGURE, "volumeServer.state -nodes={server} -maintenanceOn",
-                    Map.of("server", SERVER))),
-            Map.entry("maintenance-off", new Action(Permission.CONFIGURE, "volumeServer.state -nodes={server} -maintenanceOff",
-                    Map.of("server", SERVER))),
-            Map.entry("evacuate", new Action(Permission.CONFIGURE, "volumeServer.evacuate -node={server} -apply", Map.of("server", SERVER))),
-            Map.entry("forget", new Action(Permission.CONFIGURE, "cluster.forget -node={server}", Map.of("server", SERVER))),
-            Map.entry("writable-path", new Action(Permission.CONFIGURE, "fs.configure -locationPrefix={path} -readOnly=false -apply",
-                    Map.of("path", PATH))),
+            Map.entry(
+                    "readonly",
+                    new Action(
+                            Permission.REPAIR,
+                            "volume.mark -node={server} -volumeId={volume} -readonly",
+                            Map.of("server", SERVER, "volume", NUMBER))),
+            Map.entry(
+                    "writable",
+                    new Action(
+                            Permission.REPAIR,
+                            "volume.mark -node={server} -volumeId={volume} -writable",
+                            Map.of("server", SERVER, "volume", NUMBER))),
+            Map.entry(
+                    "move",
+                    new Action(
+                            Permission.REPAIR,
+                            "volume.move -source={server} -target={target} -volumeId={volume}",
+                            Map.of("server", SERVER, "target", SERVER, "volume", NUMBER))),
+            Map.entry(
+                    "maintenance-on",
+                    new Action(
+                            Permission.CONFIGURE,
+                            "volumeServer.state -nodes={server} -maintenanceOn",
+                            Map.of("server", SERVER))),
+            Map.entry(
+                    "maintenance-off",
+                    new Action(
+                            Permission.CONFIGURE,
+                            "volumeServer.state -nodes={server} -maintenanceOff",
+                            Map.of("server", SERVER))),
+            Map.entry(
+                    "evacuate",
+                    new Action(
+                            Permission.CONFIGURE,
+                            "volumeServer.evacuate -node={server} -apply",
+                            Map.of("server", SERVER))),
+            Map.entry(
+                    "forget",
+                    new Action(Permission.CONFIGURE, "cluster.forget -node={server}", Map.of("server", SERVER))),
+            Map.entry(
+                    "writable-path",
+                    new Action(
+                            Permission.CONFIGURE,
+                            "fs.configure -locationPrefix={path} -readOnly=false -apply",
+                            Map.of("path", PATH))),
             Map.entry("transfer", new Action(Permission.CONFIGURE, "cluster.raft.transferLeader", Map.of())));
 
     private final Jobs jobs;
@@ -60,17 +98,21 @@ public final class JobPages {
     }
 
     public List<Page> all() {
-        return List.of(Page.of("repairs", "Repairs", Permission.READ, this::list), Page.of("run", "", Permission.REPAIR, this::run));
+        return List.of(
+                Page.of("repairs", "Repairs", Permission.READ, this::list),
+                Page.of("run", "", Permission.REPAIR, this::run));
     }
 
     private Response run(PageContext context) throws IOException {
         String name = context.required("action");
         Action action = ACTIONS.get(name);
-        if (action == null || !context.session().may(action.permission)) throw new HttpException(403, "access denied for action " + name);
+        if (action == null || !context.session().may(action.permission))
+            throw new HttpException(403, "access denied for action " + name);
         String command = action.command;
         for (Map.Entry<String, String> value : action.values.entrySet()) {
             String given = context.required(value.getKey());
-            if (!given.matches(value.getValue())) throw new HttpException(400, "invalid " + value.getKey() + ": " + given);
+            if (!given.matches(value.getValue()))
+                throw new HttpException(400, "invalid " + value.getKey() + ": " + given);
             command = command.replace("{" + value.getKey() + "}", given);
         }
         context.audit("started " + command);
@@ -80,15 +122,25 @@ public final class JobPages {
 
     private Response list(PageContext context) {
         List<Job> all = jobs.all();
-        Html list = all.isEmpty() ? Html.of("<p class=\"empty\">No jobs have been run since the console started.</p>")
+        Html list = all.isEmpty()
+                ? Html.of("<p class=\"empty\">No jobs have been run since the console started.</p>")
                 : Html.join(all.stream().map(JobPages::job));
-        return context.show("Repairs", "cluster.repairs", Html.of("""
+        return context.show(
+                "Repairs",
+                "cluster.repairs",
+                Html.of(
+                        """
                 {}
                 <section><h2>Jobs</h2><p>Jobs keep running if you close this page.</p>{}{}</section>
-                """, repairs.apply(context.session()),
-                Html.of("<div class=\"line\">{}{}{}</div>", button("repair", "Repair replicas now"),
-                        button("vacuum-all", "Vacuum all volumes"), button("balance", "Rebalance volumes"))
-                        .when(context.session().may(Permission.REPAIR)), list));
+                """,
+                        repairs.apply(context.session()),
+                        Html.of(
+                                        "<div class=\"line\">{}{}{}</div>",
+                                        button("repair", "Repair replicas now"),
+                                        button("vacuum-all", "Vacuum all volumes"),
+                                        button("balance", "Rebalance volumes"))
+                                .when(context.session().may(Permission.REPAIR)),
+                        list));
     }
 
     /**
@@ -101,12 +153,16 @@ public final class JobPages {
         for (int i = 0; i < values.length; i += 2) {
             fields.append(Html.of("<input type=\"hidden\" name=\"{}\" value=\"{}\">", values[i], values[i + 1]));
         }
-        return Html.of("<form method=\"post\" action=\"run\">{}<button name=\"action\" value=\"{}\">{}</button></form>",
-                new Html(fields.toString()), action, text);
+        return Html.of(
+                "<form method=\"post\" action=\"run\">{}<button name=\"action\" value=\"{}\">{}</button></form>",
+                new Html(fields.toString()),
+                action,
+                text);
     }
 
     private static Html job(Job job) {
-        Html state = job.result().map(result -> Table.state(result.isDone() ? "good" : "bad", result.isDone() ? "Succeeded" : "Failed"))
+        Html state = job.result()
+                .map(result -> Table.state(result.isDone() ? "good" : "bad", result.isDone() ? "Succeeded" : "Failed"))
                 .orElse(Table.state("fair", "Running"));
         return Html.of("""
                 <section class="job"><h2><code>{}</code> {}</h2><p class="quiet">Started {} by {}</p>

@@ -41,6 +41,7 @@ public final class Jobs {
     /** Newest first. */
     @GuardedBy("this")
     private final Deque<Job> jobs = new ArrayDeque<>();
+
     private int last;
 
     /**
@@ -82,11 +83,13 @@ public final class Jobs {
         Job job = start(command, user);
         long start = environment.ticker().nanos();
         try {
-            while (job.result().isEmpty() && environment.ticker().since(start).compareTo(WAIT_TIMEOUT) < 0) environment.ticker().sleep(POLL_INTERVAL);
+            while (job.result().isEmpty() && environment.ticker().since(start).compareTo(WAIT_TIMEOUT) < 0)
+                environment.ticker().sleep(POLL_INTERVAL);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        if (job.result().isEmpty()) throw new HttpException(503, "this is taking longer than usual; check the Repairs page for the result");
+        if (job.result().isEmpty())
+            throw new HttpException(503, "this is taking longer than usual; check the Repairs page for the result");
         if (!job.result().get().isDone()) throw new HttpException(409, job.lastLine());
     }
 
@@ -94,9 +97,17 @@ public final class Jobs {
         boolean isDone = false;
         try (PrintStream out = new PrintStream(job.output(), true, UTF_8)) {
             ShellContext context = new ShellContext(
-                    new ByteArrayInputStream(("lock; " + job.command() + "; unlock\n").getBytes(UTF_8)), out, out, false, Path.of(""),
-                    "console (user " + job.user() + ")", environment.ticker(), Sleeper.sleeping(),
-                    new ProgressScreen(out, () -> false, environment.ticker()), environment.random(), environment.clock());
+                    new ByteArrayInputStream(("lock; " + job.command() + "; unlock\n").getBytes(UTF_8)),
+                    out,
+                    out,
+                    false,
+                    Path.of(""),
+                    "console (user " + job.user() + ")",
+                    environment.ticker(),
+                    Sleeper.sleeping(),
+                    new ProgressScreen(out, () -> false, environment.ticker()),
+                    environment.random(),
+                    environment.clock());
             isDone = new Shell(options, context, channels).run();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 public final class RepairPages {
     /** How long a canceled repair is postponed before it restarts. */
     private static final int POSTPONE_SECONDS = 3600;
+
     private static final int MEBI_SHIFT = 20;
     private static final long MAX_MEBIBYTES = 1 << 20;
     private static final long MAX_VOLUME_ID = 0xffff_ffffL;
@@ -49,7 +50,8 @@ public final class RepairPages {
     }
 
     private Response change(PageContext context) throws IOException {
-        ChangeRepairsRequest.Builder request = ChangeRepairsRequest.newBuilder().setBy(context.session().user());
+        ChangeRepairsRequest.Builder request =
+                ChangeRepairsRequest.newBuilder().setBy(context.session().user());
         String change = context.required("change");
         String command = "cluster.repairs -" + change;
         switch (change) {
@@ -58,7 +60,10 @@ public final class RepairPages {
                 long volume = number(context, "volume", MAX_VOLUME_ID);
                 command += "=" + volume;
                 if (change.equals("first")) request.setFirst((int) volume);
-                else request.setPostpone(PostponeRepair.newBuilder().setVolumeId((int) volume).setSeconds(POSTPONE_SECONDS));
+                else
+                    request.setPostpone(PostponeRepair.newBuilder()
+                            .setVolumeId((int) volume)
+                            .setSeconds(POSTPONE_SECONDS));
             }
             case "MBps" -> {
                 long speed = number(context, "speed", MAX_MEBIBYTES);
@@ -70,7 +75,8 @@ public final class RepairPages {
         context.audit(command);
         try {
             String result = masters.changeRepairs(request.build());
-            return context.done(Character.toUpperCase(result.charAt(0)) + result.substring(1) + " (" + command + ")", "repairs");
+            return context.done(
+                    Character.toUpperCase(result.charAt(0)) + result.substring(1) + " (" + command + ")", "repairs");
         } catch (ServerCallException rejected) {
             throw new HttpException(409, String.valueOf(rejected.getMessage()));
         } finally {

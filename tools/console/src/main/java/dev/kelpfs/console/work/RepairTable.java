@@ -18,45 +18,75 @@ final class RepairTable {
     private RepairTable() {}
 
     static Html of(Health health, boolean mayRepair) {
-        List<RepairRow> repairs = health.repairs().stream().flatMap(kind -> kind.getRepairsList().stream()).map(RepairRow::of).toList();
+        List<RepairRow> repairs = health.repairs().stream()
+                .flatMap(kind -> kind.getRepairsList().stream())
+                .map(RepairRow::of)
+                .toList();
         List<Html> rows = new ArrayList<>();
         for (AutomaticRepair kind : health.repairs()) {
-            kind.getStuckList().forEach(text -> rows.add(Html.of("<tr><td>{}<td>{}<td><td>", Table.state("bad", "Action required"), text)));
+            kind.getStuckList()
+                    .forEach(text ->
+                            rows.add(Html.of("<tr><td>{}<td>{}<td><td>", Table.state("bad", "Action required"), text)));
         }
         for (String state : List.of("running", "waiting", "postponed", "failed", "cancelled", "done")) {
-            repairs.stream().filter(repair -> repair.state().equals(state)).forEach(repair -> rows.add(row(repair, mayRepair)));
+            repairs.stream()
+                    .filter(repair -> repair.state().equals(state))
+                    .forEach(repair -> rows.add(row(repair, mayRepair)));
         }
-        Html held = Html.join(health.repairs().stream().filter(kind -> !kind.getPaused().isEmpty()).map(kind -> Html.of(
-                "<p class=\"problem\">{} are not being repaired: {}.</p>", kind.getWhat(), kind.getPaused())));
-        return Html.of("""
+        Html held = Html.join(health.repairs().stream()
+                .filter(kind -> !kind.getPaused().isEmpty())
+                .map(kind -> Html.of(
+                        "<p class=\"problem\">{} are not being repaired: {}.</p>", kind.getWhat(), kind.getPaused())));
+        return Html.of(
+                """
                 <section><h2>Automatic repairs</h2>
                 <p>If a server stays down past the grace period, its replicas are rebuilt on other servers.{}</p>
                 {}{}{}</section>
-                """, backlog(health, repairs), held, controls(health).when(mayRepair), Table.of("Automatic repairs",
-                        List.of("Status", "Description", "Progress", "-Actions"), rows, "No repairs needed."));
+                """,
+                backlog(health, repairs),
+                held,
+                controls(health).when(mayRepair),
+                Table.of(
+                        "Automatic repairs",
+                        List.of("Status", "Description", "Progress", "-Actions"),
+                        rows,
+                        "No repairs needed."));
     }
 
     /** Renders the size of the backlog and the estimated time to clear it at the current rate. */
     private static Html backlog(Health health, List<RepairRow> repairs) {
-        long waiting = health.repairs().stream().mapToLong(AutomaticRepair::getWaiting).sum();
+        long waiting =
+                health.repairs().stream().mapToLong(AutomaticRepair::getWaiting).sum();
         if (waiting == 0) return Html.NONE;
-        long bytes = health.repairs().stream().mapToLong(AutomaticRepair::getWaitingBytes).sum()
-                + repairs.stream().filter(repair -> repair.state().equals("running")).mapToLong(each -> each.bytes() - each.copied()).sum();
+        long bytes = health.repairs().stream()
+                        .mapToLong(AutomaticRepair::getWaitingBytes)
+                        .sum()
+                + repairs.stream()
+                        .filter(repair -> repair.state().equals("running"))
+                        .mapToLong(each -> each.bytes() - each.copied())
+                        .sum();
         long speed = repairs.stream().mapToLong(RepairRow::bytesPerSecond).sum();
-        return Html.of(" {}{}.", Amounts.count(waiting, "more repair") + (waiting == 1 ? " pending" : " pending"), speed == 0 ? ""
-                : "; about " + Amounts.span(Duration.ofSeconds(bytes / speed)) + " remaining at the current rate");
+        return Html.of(
+                " {}{}.",
+                Amounts.count(waiting, "more repair") + (waiting == 1 ? " pending" : " pending"),
+                speed == 0
+                        ? ""
+                        : "; about " + Amounts.span(Duration.ofSeconds(bytes / speed))
+                                + " remaining at the current rate");
     }
 
     private static Html controls(Health health) {
         boolean isPaused = health.instructions().getPausedEpochSeconds() != 0;
-        return Html.of("""
+        return Html.of(
+                """
                 <div class="line">{}
                 <form method="post" action="repairs-change" class="line tight">
                 <label>Rate limit per repair, MiB/s (0 uses <code>-repairMBps</code>)
                 <input type="number" name="speed" min="0" max="1048576" value="{}"
                 title="0 uses the -repairMBps setting on the masters"></label>
                 <button name="change" value="MBps">Set limit</button></form></div>
-                """, button(isPaused ? "resume" : "pause", isPaused ? "Resume repairs" : "Pause repairs", 0),
+                """,
+                button(isPaused ? "resume" : "pause", isPaused ? "Resume repairs" : "Pause repairs", 0),
                 health.instructions().getBytesPerSecond() >> MEBI_SHIFT);
     }
 
@@ -72,11 +102,18 @@ final class RepairTable {
         };
         Html actions = switch (repair.state()) {
             case "running" -> button("cancel", "Cancel", repair.volume());
-            case "waiting" -> button("first", "Prioritize", repair.volume()).plus(button("cancel", "Postpone 1 hour", repair.volume()));
+            case "waiting" ->
+                button("first", "Prioritize", repair.volume())
+                        .plus(button("cancel", "Postpone 1 hour", repair.volume()));
             case "postponed" -> button("first", "Prioritize", repair.volume());
             default -> Html.NONE;
         };
-        return Html.of("<tr><td>{}{}<td>{}<td>{}<td>{}", state, time, repair.text(), copied(repair),
+        return Html.of(
+                "<tr><td>{}{}<td>{}<td>{}<td>{}",
+                state,
+                time,
+                repair.text(),
+                copied(repair),
                 Html.of("<details class=\"menu\"><summary>Actions</summary>{}</details>", actions)
                         .when(mayRepair && !actions.equals(Html.NONE)));
     }
@@ -84,16 +121,27 @@ final class RepairTable {
     private static Html copied(RepairRow repair) {
         if (repair.bytes() == 0) return Html.NONE;
         if (!repair.state().equals("running")) return Amounts.size(repair.bytes());
-        return Html.of("""
+        return Html.of(
+                """
                 <meter min="0" max="{}" value="{}" aria-label="{} copied"></meter> <span class="whole">{} of {}{}{}</span>
-                """, repair.bytes(), repair.copied(), Amounts.bytes(repair.copied()), Amounts.bytes(repair.copied()),
+                """,
+                repair.bytes(),
+                repair.copied(),
+                Amounts.bytes(repair.copied()),
+                Amounts.bytes(repair.copied()),
                 Amounts.bytes(repair.bytes()),
                 repair.bytesPerSecond() == 0 ? "" : ", " + Amounts.bytes(repair.bytesPerSecond()) + "/s",
-                repair.secondsLeft() == 0 ? "" : ", " + Amounts.span(Duration.ofSeconds(repair.secondsLeft())) + " remaining");
+                repair.secondsLeft() == 0
+                        ? ""
+                        : ", " + Amounts.span(Duration.ofSeconds(repair.secondsLeft())) + " remaining");
     }
 
     private static Html button(String change, String text, long volume) {
-        return Html.of("<form method=\"post\" action=\"repairs-change\">{}<button name=\"change\" value=\"{}\">{}</button></form>",
-                Html.of("<input type=\"hidden\" name=\"volume\" value=\"{}\">", volume).when(volume > 0), change, text);
+        return Html.of(
+                "<form method=\"post\" action=\"repairs-change\">{}<button name=\"change\" value=\"{}\">{}</button></form>",
+                Html.of("<input type=\"hidden\" name=\"volume\" value=\"{}\">", volume)
+                        .when(volume > 0),
+                change,
+                text);
     }
 }

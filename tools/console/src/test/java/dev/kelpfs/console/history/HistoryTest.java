@@ -50,7 +50,11 @@ class HistoryTest {
         History after = new History();
         after.read(before.bytes());
         after.add(START + 500, row(7, 1, 100));
-        assertThat(after.rows(Span.HOUR)).hasSize(21).first().extracting(row -> row.get(ChartMetric.READS)).isEqualTo(0.0);
+        assertThat(after.rows(Span.HOUR))
+                .hasSize(21)
+                .first()
+                .extracting(row -> row.get(ChartMetric.READS))
+                .isEqualTo(0.0);
         assertThat(after.rows(Span.HOUR).getLast().epochSecond()).isEqualTo(START + 500);
 
         byte[] corrupted = before.bytes();
@@ -61,7 +65,9 @@ class HistoryTest {
 
     @Test
     void predictsWhenDisksFillUp() {
-        List<HistoryRow> rows = List.of(new HistoryRow(0, row(0, 0, 1000)), new HistoryRow(Duration.ofDays(2).toSeconds(), row(0, 0, 900)));
+        List<HistoryRow> rows = List.of(
+                new HistoryRow(0, row(0, 0, 1000)),
+                new HistoryRow(Duration.ofDays(2).toSeconds(), row(0, 0, 900)));
         assertThat(FillRate.of(rows)).hasValueSatisfying(growth -> {
             assertThat(growth.bytesPerDay()).isEqualTo(50);
             assertThat(growth.untilFull()).isEqualTo(Duration.ofDays(18));
@@ -72,7 +78,8 @@ class HistoryTest {
 
     @Test
     void computesQuantilesFromBuckets() {
-        TreeMap<Double, Double> times = new TreeMap<>(java.util.Map.of(0.01, 50.0, 0.1, 50.0, Double.POSITIVE_INFINITY, 0.0));
+        TreeMap<Double, Double> times =
+                new TreeMap<>(java.util.Map.of(0.01, 50.0, 0.1, 50.0, Double.POSITIVE_INFINITY, 0.0));
         assertThat(RequestStats.quantile(times, 0.5)).isEqualTo(10);
         assertThat(RequestStats.quantile(times, 0.75)).isCloseTo(55, within(1e-6));
         assertThat(RequestStats.quantile(new TreeMap<>(), 0.5)).isNaN();

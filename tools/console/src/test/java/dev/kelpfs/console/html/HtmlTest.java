@@ -12,7 +12,9 @@ class HtmlTest {
         Html inner = Html.of("<b title=\"{}\">{}</b>", "a \"quote\"", "<script>");
         assertThat(Html.of("<p>{}{}</p>", inner, 1 < 2).text())
                 .isEqualTo("<p><b title=\"a &quot;quote&quot;\">&lt;script&gt;</b>true</p>");
-        assertThat(Html.of("{}", "{}").text()).as("values are not expanded as templates").isEqualTo("{}");
+        assertThat(Html.of("{}", "{}").text())
+                .as("values are not expanded as templates")
+                .isEqualTo("{}");
         assertThatThrownBy(() -> Html.of("{}")).hasMessageContaining("more placeholders than values");
         assertThatThrownBy(() -> Html.of("", 1)).hasMessageContaining("more values than placeholders");
     }

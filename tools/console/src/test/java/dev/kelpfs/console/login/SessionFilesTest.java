@@ -22,8 +22,15 @@ import org.junit.jupiter.api.Test;
 class SessionFilesTest {
     private static final Instant START = Instant.parse("2026-12-01T08:00:00Z");
     private static final Instant LATER = START.plusSeconds(600);
-    private static final ConsoleSession SESSION = new ConsoleSession("0-1", "anna", "key", START, START, START.plusSeconds(3600),
-            new Origin("10.0.0.1", "Firefox"), credentials("first"));
+    private static final ConsoleSession SESSION = new ConsoleSession(
+            "0-1",
+            "anna",
+            "key",
+            START,
+            START,
+            START.plusSeconds(3600),
+            new Origin("10.0.0.1", "Firefox"),
+            credentials("first"));
 
     private final Filer filer = new Filer();
     private final SessionFiles files = new SessionFiles(filer, InstantSource.fixed(START));
@@ -53,9 +60,11 @@ class SessionFilesTest {
     @Test
     void staleUpdateDoesNotRevertRenewal() {
         files.add(SESSION);
-        new SessionFiles(filer, InstantSource.fixed(START)).change(SESSION.id(), session -> session.with(credentials("second")));
+        new SessionFiles(filer, InstantSource.fixed(START))
+                .change(SESSION.id(), session -> session.with(credentials("second")));
         files.change(SESSION.id(), session -> session.usedAt(LATER));
-        assertThat(files.find(SESSION.id())).contains(SESSION.with(credentials("second")).usedAt(LATER));
+        assertThat(files.find(SESSION.id()))
+                .contains(SESSION.with(credentials("second")).usedAt(LATER));
     }
 
     private static final class Filer extends ForwardingFileTree {

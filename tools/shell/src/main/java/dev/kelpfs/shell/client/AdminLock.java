@@ -53,10 +53,13 @@ public final class AdminLock implements AutoCloseable {
 
     @GuardedBy("this")
     private @Nullable Lease lease;
+
     @GuardedBy("this")
     private boolean lost;
+
     @GuardedBy("this")
     private @Nullable Thread renewer;
+
     @GuardedBy("this")
     private String message = "";
     /** Why the last renewal failed; empty if it succeeded. */
@@ -102,7 +105,8 @@ public final class AdminLock implements AutoCloseable {
 
     /** Returns the error message, with advice, for a command that has lost the lock. */
     public synchronized String lossMessage() {
-        return "the admin lock was lost: it was not renewed in time" + (problem.isEmpty() ? "" : " (" + problem + ")") + " and another client may have acquired it; run lock and retry the command";
+        return "the admin lock was lost: it was not renewed in time" + (problem.isEmpty() ? "" : " (" + problem + ")")
+                + " and another client may have acquired it; run lock and retry the command";
     }
 
     /**
@@ -155,7 +159,8 @@ public final class AdminLock implements AutoCloseable {
                 if (rejected.code() == Status.Code.UNAVAILABLE) throw rejected;
                 String holder = holder().orElse("");
                 if (holder.isEmpty() && rejected.code() != Status.Code.UNKNOWN) throw rejected;
-                if (!holder.equals(lastReported) && !holder.isEmpty()) onStatus.accept("waiting for the lock, currently held by " + holder);
+                if (!holder.equals(lastReported) && !holder.isEmpty())
+                    onStatus.accept("waiting for the lock, currently held by " + holder);
                 lastReported = holder.isEmpty() ? lastReported : holder;
                 pause.sleep(RETRY_AFTER);
             }
@@ -166,15 +171,19 @@ public final class AdminLock implements AutoCloseable {
 
     /** Returns the current lock holder according to the master. */
     public Optional<String> holder() throws ServerCallException {
-        GetAdminLockStatusRequest request = GetAdminLockStatusRequest.newBuilder().setLockName(NAME).build();
-        GetAdminLockStatusResponse status = masters.callLeader("lock status request", MasterRpc.SHORT, stub -> stub.getAdminLockStatus(request));
+        GetAdminLockStatusRequest request =
+                GetAdminLockStatusRequest.newBuilder().setLockName(NAME).build();
+        GetAdminLockStatusResponse status =
+                masters.callLeader("lock status request", MasterRpc.SHORT, stub -> stub.getAdminLockStatus(request));
         if (!status.getIsLocked()) return Optional.empty();
-        return Optional.of(status.getClientName() + (status.getMessage().isEmpty() ? "" : " (" + status.getMessage() + ")"));
+        return Optional.of(
+                status.getClientName() + (status.getMessage().isEmpty() ? "" : " (" + status.getMessage() + ")"));
     }
 
     /** Requests a new lease, or renews the current one. */
     private Lease request(boolean retryElsewhere) throws ServerCallException {
-        LeaseAdminTokenRequest.Builder request = LeaseAdminTokenRequest.newBuilder().setLockName(NAME).setClientName(clientName);
+        LeaseAdminTokenRequest.Builder request =
+                LeaseAdminTokenRequest.newBuilder().setLockName(NAME).setClientName(clientName);
         synchronized (this) {
             request.setMessage(message);
             if (lease != null) request.setPreviousToken(lease.token).setPreviousLockTime(lease.sinceEpochNanos);
@@ -272,7 +281,10 @@ public final class AdminLock implements AutoCloseable {
     private void releaseLease(Lease held) throws ServerCallException {
         if (!held.isValid(ticker.nanos())) return;
         ReleaseAdminTokenRequest request = ReleaseAdminTokenRequest.newBuilder()
-                .setLockName(NAME).setPreviousToken(held.token).setPreviousLockTime(held.sinceEpochNanos).build();
+                .setLockName(NAME)
+                .setPreviousToken(held.token)
+                .setPreviousLockTime(held.sinceEpochNanos)
+                .build();
         masters.callLeaderOnce("unlock", CALL_TIMEOUT, stub -> stub.releaseAdminToken(request));
     }
 

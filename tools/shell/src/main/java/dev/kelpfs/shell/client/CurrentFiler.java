@@ -41,7 +41,11 @@ public final class CurrentFiler implements AutoCloseable {
      * @param filers sends the initial request that checks whether the filer is reachable
      */
     public CurrentFiler(
-            Optional<ServerAddress> given, MasterRpc masters, String group, ClientTls tls, dev.kelpfs.shell.client.FilerRpc filers) {
+            Optional<ServerAddress> given,
+            MasterRpc masters,
+            String group,
+            ClientTls tls,
+            dev.kelpfs.shell.client.FilerRpc filers) {
         this.given = given;
         this.masters = masters;
         this.group = group;
@@ -64,7 +68,8 @@ public final class CurrentFiler implements AutoCloseable {
 
     /** Connects to another filer. The caller must close the client. */
     public FilerClient connect(ServerAddress filer) {
-        return FilerClient.connect(FilerClientOptions.of(filer).withRetryTimeout(RETRY_TIMEOUT).withTls(tls));
+        return FilerClient.connect(
+                FilerClientOptions.of(filer).withRetryTimeout(RETRY_TIMEOUT).withTls(tls));
     }
 
     /**
@@ -75,31 +80,51 @@ public final class CurrentFiler implements AutoCloseable {
      *     connected filers
      */
     public List<ServerAddress> others(List<KnownNames> remembered) throws ServerCallException {
-        GetFilerConfigurationResponse own = filers.send("configuration request", address(), MasterRpc.SHORT,
+        GetFilerConfigurationResponse own = filers.send(
+                "configuration request",
+                address(),
+                MasterRpc.SHORT,
                 stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
         if (!remembered.isEmpty()) {
             // SeaweedFS filers do not report their store. They replicate from each other within a group, and no Kelp
             // filer necessarily has their metadata.
-            boolean isKelp = remembered.stream().anyMatch(names -> names.getFiler().getStore() == own.getSignature());
-            return remembered.stream().filter(KnownNames::getServed).map(KnownNames::getFiler)
+            boolean isKelp =
+                    remembered.stream().anyMatch(names -> names.getFiler().getStore() == own.getSignature());
+            return remembered.stream()
+                    .filter(KnownNames::getServed)
+                    .map(KnownNames::getFiler)
                     .filter(filer -> filer.getStore() == 0
-                            ? isKelp || !filer.getGroup().equals(own.getFilerGroup()) : filer.getStore() != own.getSignature())
-                    .map(filer -> ServerAddress.parse(filer.getAddress())).toList();
+                            ? isKelp || !filer.getGroup().equals(own.getFilerGroup())
+                            : filer.getStore() != own.getSignature())
+                    .map(filer -> ServerAddress.parse(filer.getAddress()))
+                    .toList();
         }
         List<ServerAddress> same = ofGroup(own.getFilerGroup());
-        return ofGroup(ALL_GROUPS).stream().filter(filer -> same.stream().noneMatch(filer::isSameServer)).toList();
+        return ofGroup(ALL_GROUPS).stream()
+                .filter(filer -> same.stream().noneMatch(filer::isSameServer))
+                .toList();
     }
 
     private List<ServerAddress> ofGroup(String groupName) throws ServerCallException {
-        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder().setClientType("filer").setFilerGroup(groupName).build();
-        return masters.callLeader("listing filers", MasterRpc.SHORT, stub -> stub.listClusterNodes(request)).getClusterNodesList().stream()
-                .map(node -> ServerAddress.parse(node.getAddress())).toList();
+        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder()
+                .setClientType("filer")
+                .setFilerGroup(groupName)
+                .build();
+        return masters
+                .callLeader("listing filers", MasterRpc.SHORT, stub -> stub.listClusterNodes(request))
+                .getClusterNodesList()
+                .stream()
+                .map(node -> ServerAddress.parse(node.getAddress()))
+                .toList();
     }
 
     /** Fails fast on an unresponsive filer. The client would wait a minute, since some requests are slow. */
     private void requireResponsive(ServerAddress filer) throws ServerCallException {
         try {
-            filers.send("configuration request", filer, MasterRpc.SHORT,
+            filers.send(
+                    "configuration request",
+                    filer,
+                    MasterRpc.SHORT,
                     stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
         } catch (ServerCallException failed) {
             // A filer that is still starting refuses connections; the client retries for a while.
@@ -114,10 +139,15 @@ public final class CurrentFiler implements AutoCloseable {
     }
 
     private ServerAddress discover() throws ServerCallException {
-        return ofGroup(group).stream().findFirst()
+        return ofGroup(group).stream()
+                .findFirst()
                 .orElseThrow(() -> new ServerCallException(
-                        "no filer" + (group.isEmpty() ? "" : " in group " + group) + " is registered with the masters; start one (weed filer), or specify it with weed" + " shell -filer=host:port" + (group.isEmpty() ? ", or its group with -filerGroup" : ""),
-                        Status.Code.NOT_FOUND, null));
+                        "no filer" + (group.isEmpty() ? "" : " in group " + group)
+                                + " is registered with the masters; start one (weed filer), or specify it with weed"
+                                + " shell -filer=host:port"
+                                + (group.isEmpty() ? ", or its group with -filerGroup" : ""),
+                        Status.Code.NOT_FOUND,
+                        null));
     }
 
     /** Returns the current directory, without a trailing slash. */

@@ -23,7 +23,8 @@ public final class FilerRpc {
      * @param operation name of the request in error messages
      * @throws ServerCallException if the filer rejects the request or times out
      */
-    public <A> A send(String operation, ServerAddress filer, Duration timeout, Function<SeaweedFilerBlockingStub, A> request)
+    public <A> A send(
+            String operation, ServerAddress filer, Duration timeout, Function<SeaweedFilerBlockingStub, A> request)
             throws ServerCallException {
         try {
             return request.apply(SeaweedFilerGrpc.newBlockingStub(channels.to(filer))

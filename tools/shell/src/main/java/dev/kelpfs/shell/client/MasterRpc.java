@@ -13,8 +13,8 @@ import dev.kelpfs.wire.kelp.KnownNames;
 import dev.kelpfs.wire.kelp.MastersGrpc;
 import dev.kelpfs.wire.master.GetMasterConfigurationRequest;
 import dev.kelpfs.wire.master.GetMasterConfigurationResponse;
-import dev.kelpfs.wire.master.SeaweedGrpc.SeaweedBlockingStub;
 import dev.kelpfs.wire.master.SeaweedGrpc;
+import dev.kelpfs.wire.master.SeaweedGrpc.SeaweedBlockingStub;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -37,6 +37,7 @@ public final class MasterRpc {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
     /** Timeout for repair changes; the master waits for a canceled repair to stop. */
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
+
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(500);
 
     private final List<ServerAddress> known;
@@ -53,7 +54,8 @@ public final class MasterRpc {
      *
      * @param timeout how long to look for a leader
      */
-    public MasterRpc(List<ServerAddress> known, RpcChannels channels, Ticker ticker, Sleeper sleeper, Duration timeout) {
+    public MasterRpc(
+            List<ServerAddress> known, RpcChannels channels, Ticker ticker, Sleeper sleeper, Duration timeout) {
         this.known = List.copyOf(known);
         this.channels = channels;
         this.ticker = ticker;
@@ -81,7 +83,8 @@ public final class MasterRpc {
      * @param callTimeout timeout per attempt
      * @throws ServerCallException if the request is rejected or no leader is found
      */
-    public <A> A callLeader(String operation, Duration callTimeout, Function<SeaweedBlockingStub, A> call) throws ServerCallException {
+    public <A> A callLeader(String operation, Duration callTimeout, Function<SeaweedBlockingStub, A> call)
+            throws ServerCallException {
         long startNanos = ticker.nanos();
         StatusRuntimeException last = null;
         while (true) {
@@ -91,7 +94,8 @@ public final class MasterRpc {
                     if (callTimeout.compareTo(SHORT) > 0) once(found.get(), SHORT, MasterRpc::configuration);
                     return once(found.get(), callTimeout, call);
                 } catch (StatusRuntimeException failed) {
-                    boolean shouldFailOver = failed.getStatus().getCode() == Status.Code.UNAVAILABLE || NotLeader.is(failed.getStatus());
+                    boolean shouldFailOver =
+                            failed.getStatus().getCode() == Status.Code.UNAVAILABLE || NotLeader.is(failed.getStatus());
                     if (!shouldFailOver) throw ServerCallException.of(operation, "master " + found.get(), failed);
                     last = failed;
                     leader = null;
@@ -103,7 +107,8 @@ public final class MasterRpc {
     }
 
     /** Sends a request to the leader once, without failing over. */
-    <A> A callLeaderOnce(String operation, Duration callTimeout, Function<SeaweedBlockingStub, A> call) throws ServerCallException {
+    <A> A callLeaderOnce(String operation, Duration callTimeout, Function<SeaweedBlockingStub, A> call)
+            throws ServerCallException {
         ServerAddress master = find().orElseThrow(() -> noLeader(null));
         try {
             return once(master, callTimeout, call);
@@ -114,7 +119,8 @@ public final class MasterRpc {
     }
 
     /** Sends a request to a specific master, leader or not. */
-    public <A> A callMaster(String operation, ServerAddress master, Duration callTimeout, Function<SeaweedBlockingStub, A> call)
+    public <A> A callMaster(
+            String operation, ServerAddress master, Duration callTimeout, Function<SeaweedBlockingStub, A> call)
             throws ServerCallException {
         try {
             return once(master, callTimeout, call);
@@ -130,7 +136,8 @@ public final class MasterRpc {
     public Optional<ClusterHealth> health(ServerAddress master) throws ServerCallException {
         try {
             return Optional.of(MastersGrpc.newBlockingStub(channels.to(master))
-                    .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).health(HealthRequest.getDefaultInstance()));
+                    .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .health(HealthRequest.getDefaultInstance()));
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
             throw ServerCallException.of("health check", "master " + master, failed);
@@ -152,7 +159,10 @@ public final class MasterRpc {
      * @throws ServerCallException if it is not removed; the message gives the reason
      */
     public void forgetFiler(String filer) throws ServerCallException {
-        forget(ForgetServerRequest.newBuilder().setServer(filer).setIsFiler(true).build());
+        forget(ForgetServerRequest.newBuilder()
+                .setServer(filer)
+                .setIsFiler(true)
+                .build());
     }
 
     /**
@@ -163,7 +173,10 @@ public final class MasterRpc {
      * @throws ServerCallException if it is not removed; the message gives the reason
      */
     public int forget(String server, boolean force) throws ServerCallException {
-        return forget(ForgetServerRequest.newBuilder().setServer(server).setForce(force).build());
+        return forget(ForgetServerRequest.newBuilder()
+                .setServer(server)
+                .setForce(force)
+                .build());
     }
 
     /**
@@ -172,7 +185,10 @@ public final class MasterRpc {
      * @return the number of volumes dropped
      */
     public int forgetMissing(String server) throws ServerCallException {
-        return forget(ForgetServerRequest.newBuilder().setServer(server).setOnlyMissing(true).build());
+        return forget(ForgetServerRequest.newBuilder()
+                .setServer(server)
+                .setOnlyMissing(true)
+                .build());
     }
 
     /**
@@ -184,8 +200,10 @@ public final class MasterRpc {
     public String changeRepairs(ChangeRepairsRequest request) throws ServerCallException {
         ServerAddress master = leader();
         try {
-            return MastersGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(CHANGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .changeRepairs(request).getResult();
+            return MastersGrpc.newBlockingStub(channels.to(master))
+                    .withDeadlineAfter(CHANGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .changeRepairs(request)
+                    .getResult();
         } catch (StatusRuntimeException failed) {
             throw ServerCallException.of("changing the repair settings", "master " + master, failed);
         }
@@ -222,7 +240,8 @@ public final class MasterRpc {
         if (before != null) return Optional.of(before);
         for (ServerAddress master : known) {
             try {
-                String advertised = once(master, PROBE_TIMEOUT, MasterRpc::configuration).getLeader();
+                String advertised =
+                        once(master, PROBE_TIMEOUT, MasterRpc::configuration).getLeader();
                 if (advertised.isEmpty()) continue;
                 // If the leader advertises a different host name than the configured one, use the configured one.
                 ServerAddress found = ServerAddress.parse(advertised);
@@ -242,7 +261,11 @@ public final class MasterRpc {
 
     private ServerCallException noLeader(@Nullable StatusRuntimeException last) {
         String reason = last == null ? "" : " (last error: " + GrpcStatusText.of(last.getStatus()) + ")";
-        return new ServerCallException("no leader found among masters " + known + reason + "; check that the masters are running and that -master is correct", Status.Code.UNAVAILABLE, last);
+        return new ServerCallException(
+                "no leader found among masters " + known + reason
+                        + "; check that the masters are running and that -master is correct",
+                Status.Code.UNAVAILABLE,
+                last);
     }
 
     private void sleep() throws ServerCallException {

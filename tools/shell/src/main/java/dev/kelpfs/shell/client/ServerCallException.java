@@ -24,7 +24,8 @@ public final class ServerCallException extends Exception {
     public static ServerCallException of(String operation, String server, StatusRuntimeException failed) {
         Status status = failed.getStatus();
         String reason = switch (status.getCode()) {
-            case UNAVAILABLE -> "server unreachable (" + GrpcStatusText.of(status) + "); check that it is running and reachable";
+            case UNAVAILABLE ->
+                "server unreachable (" + GrpcStatusText.of(status) + "); check that it is running and reachable";
             case DEADLINE_EXCEEDED -> "request timed out";
             case UNIMPLEMENTED -> "the server does not support this call";
             default -> description(status);

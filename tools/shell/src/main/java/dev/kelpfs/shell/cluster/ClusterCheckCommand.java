@@ -32,7 +32,11 @@ public final class ClusterCheckCommand implements ShellCommand {
      * @param problems all problems except failed pings
      */
     record Findings(
-            List<String> filers, List<String> volumeServers, List<DownServer> down, List<OfflineFiler> filersAway, List<String> problems,
+            List<String> filers,
+            List<String> volumeServers,
+            List<DownServer> down,
+            List<OfflineFiler> filersAway,
+            List<String> problems,
             List<PingCheck> pings) {}
 
     @Override
@@ -73,14 +77,20 @@ public final class ClusterCheckCommand implements ShellCommand {
             throw failed;
         }
         List<String> filers = Members.of(session.masters(), ServerKind.FILER.wireName(), session.filerGroup()).stream()
-                .map(Members.Member::address).toList();
+                .map(Members.Member::address)
+                .toList();
         List<String> servers = topology.nodes().map(NodeView::address).toList();
         Health health = Health.fetch(session.masters());
         List<String> problems = new ArrayList<>(problems(topology, !filers.isEmpty()));
         problems.addAll(health.problems());
         if (!json) {
-            run.out().println("Topology volumeSizeLimit:" + topology.volumeSizeLimitMb() + " MB "
-                    + String.join(" ", topology.usage().stream().map(DiskUsage::toString).toList()));
+            run.out()
+                    .println("Topology volumeSizeLimit:" + topology.volumeSizeLimitMb() + " MB "
+                            + String.join(
+                                    " ",
+                                    topology.usage().stream()
+                                            .map(DiskUsage::toString)
+                                            .toList()));
             problems.forEach(problem -> run.out().println(problem));
             run.out().println("the cluster has " + filers.size() + " filers: " + filers);
             run.out().println("the cluster has " + servers.size() + " volume servers: " + servers);
@@ -104,7 +114,8 @@ public final class ClusterCheckCommand implements ShellCommand {
         MasterRpc masters = run.session().masters();
         List<String> problems = Health.fetch(masters, masters.known()).problems();
         if (json) {
-            List<String> all = Stream.concat(Stream.of(String.valueOf(failed.getMessage())), problems.stream()).toList();
+            List<String> all = Stream.concat(Stream.of(String.valueOf(failed.getMessage())), problems.stream())
+                    .toList();
             run.json(new Findings(List.of(), List.of(), List.of(), List.of(), all, List.of()));
         } else {
             problems.forEach(problem -> run.out().println(problem));
@@ -117,16 +128,21 @@ public final class ClusterCheckCommand implements ShellCommand {
         if (topology.usage().isEmpty()) problems.add("no disks found: no volume servers are connected");
         topology.usage().stream()
                 .filter(disk -> disk.maxVolumes() == 0)
-                .forEach(disk -> problems.add("disks of type " + disk.type() + " have no volume slots (the maximum is 0); see -max"));
-        boolean logDisks = topology.usage().stream().anyMatch(disk -> disk.type().equals(LOG_DISKS) && disk.maxVolumes() > 0);
+                .forEach(disk -> problems.add(
+                        "disks of type " + disk.type() + " have no volume slots (the maximum is 0); see -max"));
+        boolean logDisks =
+                topology.usage().stream().anyMatch(disk -> disk.type().equals(LOG_DISKS) && disk.maxVolumes() > 0);
         if (hasFilers && !logDisks) {
             problems.add("no volume slots on " + LOG_DISKS + " disks, which filers need for their logs");
         }
         return problems;
     }
 
-    private static void ping(ShellSession session, List<String> servers, List<String> filers, Pinger pinger) throws ServerCallException {
-        List<String> masters = Members.masters(session.masters()).stream().map(ServerAddress::toString).toList();
+    private static void ping(ShellSession session, List<String> servers, List<String> filers, Pinger pinger)
+            throws ServerCallException {
+        List<String> masters = Members.masters(session.masters()).stream()
+                .map(ServerAddress::toString)
+                .toList();
         all(pinger, ServerKind.MASTER, masters, ServerKind.VOLUME_SERVER, servers);
         for (String master : masters) {
             for (String other : masters) {

@@ -17,7 +17,12 @@ import java.util.List;
 public final class ClusterFilersCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("compare", "", "compare the metadata of all filers under this directory"),
-            Flag.text("forget", "", "evict this filer, by address or signature: other filers stop waiting for it, and it cannot" + " rejoin with stale metadata"), CommandRun.FORMAT));
+            Flag.text(
+                    "forget",
+                    "",
+                    "evict this filer, by address or signature: other filers stop waiting for it, and it cannot"
+                            + " rejoin with stale metadata"),
+            CommandRun.FORMAT));
     private static final int MAX_DIFFERENCES = 100;
     private static final long MILLIS_PER_SECOND = 1000;
     /** A filer that is in sync reports so every second. */
@@ -71,7 +76,10 @@ public final class ClusterFilersCommand implements ShellCommand {
         boolean json = run.wantsJson();
         FilerReplication replication = new FilerReplication(run.session().channels());
         List<Filer> filers = new ArrayList<>();
-        for (Members.Member member : Members.of(run.session().masters(), ServerKind.FILER.wireName(), run.session().filerGroup())) {
+        for (Members.Member member : Members.of(
+                run.session().masters(),
+                ServerKind.FILER.wireName(),
+                run.session().filerGroup())) {
             filers.add(fetchStatus(replication, member.address()));
         }
         List<Compared> compared = new ArrayList<>();
@@ -84,15 +92,21 @@ public final class ClusterFilersCommand implements ShellCommand {
         for (int i = 1; i < filers.size() && !directory.isEmpty(); i++) {
             String first = filers.getFirst().address();
             String other = filers.get(i).address();
-            compared.add(new Compared(first, other,
-                    replication.compare(ServerAddress.parse(first), ServerAddress.parse(other), directory, MAX_DIFFERENCES)));
+            compared.add(new Compared(
+                    first,
+                    other,
+                    replication.compare(
+                            ServerAddress.parse(first), ServerAddress.parse(other), directory, MAX_DIFFERENCES)));
         }
         if (json) run.json(new Filers(filers, compared));
         else print(run, filers, compared);
-        if (filers.stream().anyMatch(filer -> !filer.error().isEmpty() || filer.follows().stream().anyMatch(each -> !isInSync(each)))) {
+        if (filers.stream()
+                .anyMatch(filer ->
+                        !filer.error().isEmpty() || filer.follows().stream().anyMatch(each -> !isInSync(each)))) {
             throw new CommandException("not all filers are in sync");
         }
-        if (compared.stream().anyMatch(pair -> !pair.differences().isEmpty())) throw new CommandException("the filers' metadata differs");
+        if (compared.stream().anyMatch(pair -> !pair.differences().isEmpty()))
+            throw new CommandException("the filers' metadata differs");
     }
 
     private static void forget(CommandRun run, FilerReplication replication, List<Filer> filers, String evicted)
@@ -115,7 +129,8 @@ public final class ClusterFilersCommand implements ShellCommand {
             isKnown = true;
         } catch (ServerCallException unknown) {
             // SeaweedFS masters do not track filers.
-            if (unknown.code() != Status.Code.FAILED_PRECONDITION && unknown.code() != Status.Code.UNIMPLEMENTED) throw unknown;
+            if (unknown.code() != Status.Code.FAILED_PRECONDITION && unknown.code() != Status.Code.UNIMPLEMENTED)
+                throw unknown;
         }
         if (!isKnown) throw new CommandException("unknown filer " + evicted + "; it may already have been evicted");
     }
@@ -123,8 +138,10 @@ public final class ClusterFilersCommand implements ShellCommand {
     private static Filer fetchStatus(FilerReplication replication, String address) {
         try {
             List<PeerStatus> follows = new ArrayList<>();
-            for (FollowedFiler other : replication.status(ServerAddress.parse(address)).getFollowedList()) {
-                follows.add(new PeerStatus(other.getAddress(), other.getBehindMillis(), other.getApplied(), other.getProblem()));
+            for (FollowedFiler other :
+                    replication.status(ServerAddress.parse(address)).getFollowedList()) {
+                follows.add(new PeerStatus(
+                        other.getAddress(), other.getBehindMillis(), other.getApplied(), other.getProblem()));
             }
             return new Filer(address, follows, "");
         } catch (ServerCallException unreachable) {
@@ -139,20 +156,29 @@ public final class ClusterFilersCommand implements ShellCommand {
     private static void print(CommandRun run, List<Filer> filers, List<Compared> compared) {
         for (Filer filer : filers) {
             run.out().println(filer.address() + (filer.error().isEmpty() ? "" : ": " + filer.error()));
-            for (PeerStatus other : filer.follows()) run.out().println("  replicating from " + other.filer() + ": " + state(other));
+            for (PeerStatus other : filer.follows())
+                run.out().println("  replicating from " + other.filer() + ": " + state(other));
         }
         for (Compared pair : compared) {
-            run.out().println(pair.filer() + " and " + pair.other() + (pair.differences().isEmpty() ? " are identical" : " differ:"));
+            run.out()
+                    .println(pair.filer() + " and " + pair.other()
+                            + (pair.differences().isEmpty() ? " are identical" : " differ:"));
             for (Difference each : pair.differences()) {
-                run.out().println("  " + each.directory() + ": " + entries(each.entries()) + ", " + entries(each.otherEntries()));
+                run.out()
+                        .println("  " + each.directory() + ": " + entries(each.entries()) + ", "
+                                + entries(each.otherEntries()));
             }
         }
     }
 
     private static String state(PeerStatus other) {
-        String state = isInSync(other) ? "in sync" : other.behindMillis() < 0 ? "initial sync in progress"
-                : other.behindMillis() / MILLIS_PER_SECOND + " s behind";
-        return state + ", " + other.applied() + " changes applied" + (other.problem().isEmpty() ? "" : "; " + other.problem());
+        String state = isInSync(other)
+                ? "in sync"
+                : other.behindMillis() < 0
+                        ? "initial sync in progress"
+                        : other.behindMillis() / MILLIS_PER_SECOND + " s behind";
+        return state + ", " + other.applied() + " changes applied"
+                + (other.problem().isEmpty() ? "" : "; " + other.problem());
     }
 
     private static String entries(long count) {

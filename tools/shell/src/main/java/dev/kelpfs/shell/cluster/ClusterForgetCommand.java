@@ -57,10 +57,14 @@ public final class ClusterForgetCommand implements ShellCommand {
         String server = run.required("node");
         if (run.flags().isOn("missing")) {
             int missing = run.session().masters().forgetMissing(server);
-            run.out().println("removed " + missing + (missing == 1 ? " missing volume" : " missing volumes") + " of " + server);
+            run.out()
+                    .println("removed " + missing + (missing == 1 ? " missing volume" : " missing volumes") + " of "
+                            + server);
             return;
         }
         int volumes = run.session().masters().forget(server, run.flags().isOn("force"));
-        run.out().println("removed volume server " + server + " and its " + volumes + (volumes == 1 ? " volume" : " volumes"));
+        run.out()
+                .println("removed volume server " + server + " and its " + volumes
+                        + (volumes == 1 ? " volume" : " volumes"));
     }
 }

@@ -4,17 +4,17 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.rpc.ProcessFlags;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.MasterRpc;
+import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.cluster.Health.DownServer;
 import dev.kelpfs.shell.cluster.Members.Member;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
+import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.shell.topology.DataCenterView;
 import dev.kelpfs.shell.topology.NodeView;
 import dev.kelpfs.shell.topology.RackView;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.volume.VolumeServerStatusRequest;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -25,7 +25,8 @@ import java.util.Map;
 /** The {@code cluster.ps} command. */
 public final class ClusterPsCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.toggle("flags", false, "also show each server's startup flags; text output lists only non-default flags"),
+            Flag.toggle(
+                    "flags", false, "also show each server's startup flags; text output lists only non-default flags"),
             CommandRun.FORMAT));
 
     /**
@@ -43,8 +44,15 @@ public final class ClusterPsCommand implements ShellCommand {
      * @param flags the flags of all servers, if requested
      */
     record Processes(
-            List<String> masters, String leader, List<Member> brokers, List<Member> s3, List<Member> filers,
-            List<Server> volumeServers, List<DownServer> down, List<OfflineFiler> filersAway, List<ServerFlags> flags) {}
+            List<String> masters,
+            String leader,
+            List<Member> brokers,
+            List<Member> s3,
+            List<Member> filers,
+            List<Server> volumeServers,
+            List<DownServer> down,
+            List<OfflineFiler> filersAway,
+            List<ServerFlags> flags) {}
 
     @Override
     public String name() {
@@ -58,7 +66,9 @@ public final class ClusterPsCommand implements ShellCommand {
 
     @Override
     public String description() {
-        return "Lists masters, brokers, S3 servers, filers and volume servers with their versions, including" + " offline volume servers and filers. With -flags, also shows their startup flags, with secrets" + " redacted.";
+        return "Lists masters, brokers, S3 servers, filers and volume servers with their versions, including"
+                + " offline volume servers and filers. With -flags, also shows their startup flags, with secrets"
+                + " redacted.";
     }
 
     @Override
@@ -77,9 +87,15 @@ public final class ClusterPsCommand implements ShellCommand {
         Health health = Health.fetch(masters, List.of(leader));
         List<ServerFlags> flags = run.flags().isOn("flags") ? flags(run, topology) : List.of();
         Processes processes = new Processes(
-                Members.masters(masters).stream().map(ServerAddress::toString).toList(), leader.toString(),
-                Members.of(masters, "broker", group), Members.of(masters, "s3", group), Members.of(masters, "filer", group),
-                servers(run, topology), health.down(), health.filers(), flags);
+                Members.masters(masters).stream().map(ServerAddress::toString).toList(),
+                leader.toString(),
+                Members.of(masters, "broker", group),
+                Members.of(masters, "s3", group),
+                Members.of(masters, "filer", group),
+                servers(run, topology),
+                health.down(),
+                health.filers(),
+                flags);
         if (json) {
             run.json(processes);
         } else {
@@ -89,8 +105,11 @@ public final class ClusterPsCommand implements ShellCommand {
     }
 
     private static List<ServerFlags> flags(CommandRun run, ClusterTopology topology) throws ServerCallException {
-        return Members.allServers(run.session().masters(), topology, run.session().filerGroup()).stream()
-                .map(server -> ServerFlags.fetch(run.session().channels(), server)).toList();
+        return Members.allServers(
+                        run.session().masters(), topology, run.session().filerGroup())
+                .stream()
+                .map(server -> ServerFlags.fetch(run.session().channels(), server))
+                .toList();
     }
 
     private static void printFlags(List<ServerFlags> servers, PrintStream out) {
@@ -99,12 +118,19 @@ public final class ClusterPsCommand implements ShellCommand {
         Map<String, String> shown = new HashMap<>();
         for (ServerFlags server : servers) {
             String same = server.process().isEmpty() ? null : shown.putIfAbsent(server.process(), server.server());
-            String what = !server.error().isEmpty() ? ": " + server.error() : same != null ? ": same process as " + same
-                    : server.command().isEmpty() ? ": embedded in another application" : " (weed " + server.command() + ")";
+            String what = !server.error().isEmpty()
+                    ? ": " + server.error()
+                    : same != null
+                            ? ": same process as " + same
+                            : server.command().isEmpty()
+                                    ? ": embedded in another application"
+                                    : " (weed " + server.command() + ")";
             out.println("  * " + server.server() + what);
             if (same != null) continue;
-            server.flags().stream().filter(ProcessFlags.Value::isChanged)
-                    .forEach(flag -> out.println("    -" + flag.name() + "=" + flag.value() + " (" + flag.origin() + ")"));
+            server.flags().stream()
+                    .filter(ProcessFlags.Value::isChanged)
+                    .forEach(flag ->
+                            out.println("    -" + flag.name() + "=" + flag.value() + " (" + flag.origin() + ")"));
         }
     }
 
@@ -121,8 +147,14 @@ public final class ClusterPsCommand implements ShellCommand {
     private static Server server(CommandRun run, String center, String rack, NodeView node) {
         if (node.server().isEmpty()) return new Server(center, rack, node.address(), "", "invalid address");
         try {
-            String version = run.session().volumeServers().send("status request", node.server().get(), MasterRpc.SHORT,
-                    stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance())).getVersion();
+            String version = run.session()
+                    .volumeServers()
+                    .send(
+                            "status request",
+                            node.server().get(),
+                            MasterRpc.SHORT,
+                            stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance()))
+                    .getVersion();
             return new Server(center, rack, node.address(), version, "");
         } catch (ServerCallException unreachable) {
             return new Server(center, rack, node.address(), "", String.valueOf(unreachable.getMessage()));
@@ -143,7 +175,8 @@ public final class ClusterPsCommand implements ShellCommand {
             for (RackView rack : center.racks()) {
                 out.println("    * rack " + rack.id());
                 processes.volumeServers().stream()
-                        .filter(server -> server.dataCenter().equals(center.id()) && server.rack().equals(rack.id()))
+                        .filter(server -> server.dataCenter().equals(center.id())
+                                && server.rack().equals(rack.id()))
                         .forEach(server -> out.println("      * " + server.address() + " "
                                 + (server.error().isEmpty() ? server.version() : "(" + server.error() + ")")));
             }

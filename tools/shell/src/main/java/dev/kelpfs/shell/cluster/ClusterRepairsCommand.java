@@ -28,7 +28,11 @@ public final class ClusterRepairsCommand implements ShellCommand {
             Flag.unsigned("first", 0, "id of a volume to repair first, without waiting for its servers to come back"),
             Flag.unsigned("cancel", 0, "id of a volume whose running or pending repair should be canceled"),
             Flag.duration("for", "1h", "with -cancel: how long to postpone the repair"),
-            Flag.integer("MBps", -1, "rate limit in MiB/s per replica copy (a server receives one at a time);" + " 0 uses the masters' -repairMBps, -1 leaves it unchanged"),
+            Flag.integer(
+                    "MBps",
+                    -1,
+                    "rate limit in MiB/s per replica copy (a server receives one at a time);"
+                            + " 0 uses the masters' -repairMBps, -1 leaves it unchanged"),
             CommandRun.FORMAT));
 
     /**
@@ -42,8 +46,14 @@ public final class ClusterRepairsCommand implements ShellCommand {
      * @param stuck problems that require an administrator
      */
     record Repairs(
-            String pausedSince, String pausedBy, long bytesPerSecond, long waiting, long waitingBytes, List<String> held,
-            List<String> stuck, List<RepairRow> repairs) {}
+            String pausedSince,
+            String pausedBy,
+            long bytesPerSecond,
+            long waiting,
+            long waitingBytes,
+            List<String> held,
+            List<String> stuck,
+            List<RepairRow> repairs) {}
 
     @Override
     public String name() {
@@ -74,49 +84,73 @@ public final class ClusterRepairsCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         boolean json = run.wantsJson();
-        long changes = run.flags().changed().stream().filter(flag -> CHANGES.contains(flag.name())).count();
+        long changes = run.flags().changed().stream()
+                .filter(flag -> CHANGES.contains(flag.name()))
+                .count();
         if (changes > 1) throw new CommandException("specify only one of -pause, -resume, -first, -cancel and -MBps");
         if (changes == 1) {
             run.out().println(run.session().masters().changeRepairs(request(run)));
             return;
         }
-        Health health = Health.fetch(run.session().masters(), List.of(run.session().masters().leader()));
-        if (health.repairs().isEmpty()) throw new CommandException("the leader is a SeaweedFS master, which has no automatic repair");
+        Health health = Health.fetch(
+                run.session().masters(), List.of(run.session().masters().leader()));
+        if (health.repairs().isEmpty())
+            throw new CommandException("the leader is a SeaweedFS master, which has no automatic repair");
         if (json) run.json(repairs(health));
         else print(health, run.out());
     }
 
     private static ChangeRepairsRequest request(CommandRun run) throws CommandException {
-        ChangeRepairsRequest.Builder request = ChangeRepairsRequest.newBuilder().setBy(run.session().user());
-        if (run.flags().isOn("pause") || run.flags().isOn("resume")) return request.setPaused(run.flags().isOn("pause")).build();
-        if (run.flags().unsigned("first") != 0) return request.setFirst(volume(run, "first")).build();
+        ChangeRepairsRequest.Builder request =
+                ChangeRepairsRequest.newBuilder().setBy(run.session().user());
+        if (run.flags().isOn("pause") || run.flags().isOn("resume"))
+            return request.setPaused(run.flags().isOn("pause")).build();
+        if (run.flags().unsigned("first") != 0)
+            return request.setFirst(volume(run, "first")).build();
         if (run.flags().unsigned("cancel") != 0) {
-            return request.setPostpone(PostponeRepair.newBuilder().setVolumeId(volume(run, "cancel"))
-                    .setSeconds(Math.clamp(run.flags().duration("for").toSeconds(), 0, Integer.MAX_VALUE))).build();
+            return request.setPostpone(PostponeRepair.newBuilder()
+                            .setVolumeId(volume(run, "cancel"))
+                            .setSeconds(Math.clamp(run.flags().duration("for").toSeconds(), 0, Integer.MAX_VALUE)))
+                    .build();
         }
         long speed = run.flags().integer("MBps");
-        if (speed < 0 || speed > MAX_MEBIBYTES) throw new CommandException("-MBps must be between 0 and " + MAX_MEBIBYTES + ", got " + speed);
+        if (speed < 0 || speed > MAX_MEBIBYTES)
+            throw new CommandException("-MBps must be between 0 and " + MAX_MEBIBYTES + ", got " + speed);
         return request.setBytesPerSecond(speed << MEBI_SHIFT).build();
     }
 
     private static int volume(CommandRun run, String flag) throws CommandException {
         long id = run.flags().unsigned(flag);
         if (id > 0 && id <= 0xffff_ffffL) return (int) id;
-        throw new CommandException("-" + flag + " must be a volume id between 1 and 4294967295, got " + Long.toUnsignedString(id));
+        throw new CommandException(
+                "-" + flag + " must be a volume id between 1 and 4294967295, got " + Long.toUnsignedString(id));
     }
 
     private static Repairs repairs(Health health) {
         RepairInstructions instructions = health.instructions();
         List<AutomaticRepair> kinds = health.repairs();
-        return new Repairs(instructions.getPausedEpochSeconds() == 0 ? "" : Instant.ofEpochSecond(instructions.getPausedEpochSeconds()).toString(),
-                instructions.getPausedBy(), instructions.getBytesPerSecond(), kinds.stream().mapToLong(AutomaticRepair::getWaiting).sum(),
-                kinds.stream().mapToLong(AutomaticRepair::getWaitingBytes).sum(), held(kinds),
+        return new Repairs(
+                instructions.getPausedEpochSeconds() == 0
+                        ? ""
+                        : Instant.ofEpochSecond(instructions.getPausedEpochSeconds())
+                                .toString(),
+                instructions.getPausedBy(),
+                instructions.getBytesPerSecond(),
+                kinds.stream().mapToLong(AutomaticRepair::getWaiting).sum(),
+                kinds.stream().mapToLong(AutomaticRepair::getWaitingBytes).sum(),
+                held(kinds),
                 kinds.stream().flatMap(kind -> kind.getStuckList().stream()).toList(),
-                kinds.stream().flatMap(kind -> kind.getRepairsList().stream()).map(RepairRow::of).toList());
+                kinds.stream()
+                        .flatMap(kind -> kind.getRepairsList().stream())
+                        .map(RepairRow::of)
+                        .toList());
     }
 
     private static List<String> held(List<AutomaticRepair> kinds) {
-        return kinds.stream().filter(kind -> !kind.getPaused().isEmpty()).map(kind -> kind.getWhat() + ": " + kind.getPaused()).toList();
+        return kinds.stream()
+                .filter(kind -> !kind.getPaused().isEmpty())
+                .map(kind -> kind.getWhat() + ": " + kind.getPaused())
+                .toList();
     }
 
     private static void print(Health health, PrintStream out) {

@@ -62,19 +62,28 @@ final class FilerReplication {
      *
      * @param limit maximum number of differences to return
      */
-    List<Difference> compare(ServerAddress one, ServerAddress other, String directory, int limit) throws ServerCallException {
+    List<Difference> compare(ServerAddress one, ServerAddress other, String directory, int limit)
+            throws ServerCallException {
         List<Difference> found = new ArrayList<>();
         Digests left = new Digests(one, directory);
         Digests right = new Digests(other, directory);
         while (found.size() < limit && (left.next.isPresent() || right.next.isPresent())) {
-            int order = left.next.isEmpty() ? 1 : right.next.isEmpty() ? -1
-                    : Arrays.compareUnsigned(sortKey(left.next.get()), sortKey(right.next.get()));
+            int order = left.next.isEmpty()
+                    ? 1
+                    : right.next.isEmpty()
+                            ? -1
+                            : Arrays.compareUnsigned(sortKey(left.next.get()), sortKey(right.next.get()));
             if (order < 0) {
-                found.add(new Difference(left.next.get().getDirectory(), left.next.get().getEntries(), -1));
+                found.add(new Difference(
+                        left.next.get().getDirectory(), left.next.get().getEntries(), -1));
             } else if (order > 0) {
-                found.add(new Difference(right.next.get().getDirectory(), -1, right.next.get().getEntries()));
+                found.add(new Difference(
+                        right.next.get().getDirectory(), -1, right.next.get().getEntries()));
             } else if (!left.next.get().getDigest().equals(right.next.get().getDigest())) {
-                found.add(new Difference(left.next.get().getDirectory(), left.next.get().getEntries(), right.next.get().getEntries()));
+                found.add(new Difference(
+                        left.next.get().getDirectory(),
+                        left.next.get().getEntries(),
+                        right.next.get().getEntries()));
             }
             if (order <= 0) left.advance();
             if (order >= 0) right.advance();
@@ -103,11 +112,13 @@ final class FilerReplication {
 
         Digests(ServerAddress filer, String directory) throws ServerCallException {
             this.filer = filer;
-            DigestsRequest request = DigestsRequest.newBuilder().setDirectory(directory).build();
+            DigestsRequest request =
+                    DigestsRequest.newBuilder().setDirectory(directory).build();
             Context before = call.attach();
             try {
                 this.digests = FilerReplicationGrpc.newBlockingStub(channels.to(filer))
-                        .withDeadlineAfter(COMPARISON_HOURS, TimeUnit.HOURS).digests(request);
+                        .withDeadlineAfter(COMPARISON_HOURS, TimeUnit.HOURS)
+                        .digests(request);
             } finally {
                 call.detach(before);
             }

@@ -29,10 +29,15 @@ import java.util.stream.Collectors;
  * @param versions versions of the masters that reported one, keyed by HTTP address
  */
 public record Health(
-        List<DownServer> down, List<OfflineFiler> filers, List<String> problems, List<AutomaticRepair> repairs,
-        RepairInstructions instructions, Map<String, String> versions) {
+        List<DownServer> down,
+        List<OfflineFiler> filers,
+        List<String> problems,
+        List<AutomaticRepair> repairs,
+        RepairInstructions instructions,
+        Map<String, String> versions) {
     /** A lag of a few entries is normal under load; an idle master never falls this far behind. */
     private static final long LAG_THRESHOLD_ENTRIES = 1000;
+
     private static final double MILLIS_PER_SECOND = 1e3;
 
     /**
@@ -42,13 +47,18 @@ public record Health(
      */
     public record DownServer(String server, String dataCenter, String rack, String since, int volumes) {
         private static DownServer of(dev.kelpfs.wire.kelp.DownServer server) {
-            return new DownServer(server.getServer(), server.getDataCenter(), server.getRack(),
-                    Instant.ofEpochSecond(server.getSinceEpochSeconds()).toString(), server.getVolumes());
+            return new DownServer(
+                    server.getServer(),
+                    server.getDataCenter(),
+                    server.getRack(),
+                    Instant.ofEpochSecond(server.getSinceEpochSeconds()).toString(),
+                    server.getVolumes());
         }
 
         @Override
         public String toString() {
-            return server + " (data center " + dataCenter + ", rack " + rack + ", " + volumes + (volumes == 1 ? " volume" : " volumes") + ") has been down since " + since;
+            return server + " (data center " + dataCenter + ", rack " + rack + ", " + volumes
+                    + (volumes == 1 ? " volume" : " volumes") + ") has been down since " + since;
         }
     }
 
@@ -86,43 +96,72 @@ public record Health(
         List<String> problems = new ArrayList<>();
         problems.addAll(responses.unreachable.values());
         responses.reports.forEach((master, health) -> {
-            if (!health.getWaitsFor().isEmpty()) problems.add("master " + master.http() + " is waiting for " + health.getWaitsFor());
+            if (!health.getWaitsFor().isEmpty())
+                problems.add("master " + master.http() + " is waiting for " + health.getWaitsFor());
             if (!health.getFailure().isEmpty()) problems.add("master " + master.http() + ": " + health.getFailure());
         });
-        Map<String, String> versions = responses.reports.entrySet().stream().filter(reports -> !reports.getValue().getVersion().isEmpty())
-                .collect(Collectors.toMap(reports -> reports.getKey().http(), reports -> reports.getValue().getVersion(), (one, _) -> one));
+        Map<String, String> versions = responses.reports.entrySet().stream()
+                .filter(reports -> !reports.getValue().getVersion().isEmpty())
+                .collect(Collectors.toMap(
+                        reports -> reports.getKey().http(),
+                        reports -> reports.getValue().getVersion(),
+                        (one, _) -> one));
         Optional<ClusterHealth> leader = responses.leader();
         if (leader.isEmpty()) {
             return new Health(
-                    List.of(), List.of(), List.copyOf(problems), List.of(), RepairInstructions.getDefaultInstance(), versions);
+                    List.of(),
+                    List.of(),
+                    List.copyOf(problems),
+                    List.of(),
+                    RepairInstructions.getDefaultInstance(),
+                    versions);
         }
         ClusterHealth known = leader.get();
         pauseWarning(known.getRepairInstructions()).ifPresent(problems::add);
         known.getMastersList().forEach(master -> addProblems(master, responses, problems));
         List<DownServer> down = known.getDownList().stream().map(DownServer::of).toList();
-        down.forEach(server -> problems.add("volume server " + server + "; restart it, or check its host and network; if it is permanently gone, run cluster.forget -node=" + server.server()));
+        down.forEach(server -> problems.add("volume server " + server
+                + "; restart it, or check its host and network; if it is permanently gone, run cluster.forget -node="
+                + server.server()));
         int more = known.getDownInAll() - down.size();
         if (more > 0) problems.add(more + " more volume servers are down");
         known.getHeldBackList().forEach(server -> problems.add(describeHeldBack(server)));
-        known.getConflictsList().forEach(conflict -> problems.add(
-                conflict + ": the volume is read-only; keep the correct replica and delete the other (volume.delete" + " -keepFiles=false -node -volumeId)"));
+        known.getConflictsList()
+                .forEach(conflict -> problems.add(conflict
+                        + ": the volume is read-only; keep the correct replica and delete the other (volume.delete"
+                        + " -keepFiles=false -node -volumeId)"));
         known.getIncompleteList().forEach(server -> problems.add(describe(server)));
         List<OfflineFiler> filers = OfflineFiler.of(known.getFilersList());
         // Right after a leader change, filers are merely reconnecting.
-        filers.stream().filter(filer -> !filer.since().isEmpty()).forEach(filer -> problems.add(filer + "; restart it, or if it is permanently gone, run cluster.forget -filer=" + filer.filer() + ". Until then, data that its files may reference is not deleted"));
-        return new Health(down, filers, List.copyOf(problems), known.getRepairsList(), known.getRepairInstructions(), versions);
+        filers.stream()
+                .filter(filer -> !filer.since().isEmpty())
+                .forEach(filer ->
+                        problems.add(filer + "; restart it, or if it is permanently gone, run cluster.forget -filer="
+                                + filer.filer() + ". Until then, data that its files may reference is not deleted"));
+        return new Health(
+                down, filers, List.copyOf(problems), known.getRepairsList(), known.getRepairInstructions(), versions);
     }
 
     /** Returns the warning that an administrator has paused repairs, or empty if they are not paused. */
     private static Optional<String> pauseWarning(RepairInstructions instructions) {
         if (instructions.getPausedEpochSeconds() == 0) return Optional.empty();
-        return Optional.of("repairs have been paused since " + Instant.ofEpochSecond(instructions.getPausedEpochSeconds()) + " by " + instructions.getPausedBy() + "; missing replicas are not being recreated, so another disk failure may cause data loss;" + " run cluster.repairs -resume");
+        return Optional.of("repairs have been paused since "
+                + Instant.ofEpochSecond(instructions.getPausedEpochSeconds()) + " by " + instructions.getPausedBy()
+                + "; missing replicas are not being recreated, so another disk failure may cause data loss;"
+                + " run cluster.repairs -resume");
     }
 
     private static String describe(IncompleteServer server) {
-        String named = server.getVolumesList().stream().map(Integer::toUnsignedString).collect(Collectors.joining(", "));
+        String named =
+                server.getVolumesList().stream().map(Integer::toUnsignedString).collect(Collectors.joining(", "));
         int more = server.getVolumesInAll() - server.getVolumesCount();
-        return "volume server " + server.getServer() + " has been missing " + (server.getVolumesInAll() == 1 ? "volume " : "volumes ") + named + (more > 0 ? " and " + more + " more" : "") + " since " + Instant.ofEpochSecond(server.getSinceEpochSeconds()) + "; they were not deleted and have no other replicas;" + " mount their disk and restart the server, or if they are permanently lost, run cluster.forget" + " -missing -node=" + server.getServer();
+        return "volume server " + server.getServer() + " has been missing "
+                + (server.getVolumesInAll() == 1 ? "volume " : "volumes ") + named
+                + (more > 0 ? " and " + more + " more" : "") + " since "
+                + Instant.ofEpochSecond(server.getSinceEpochSeconds())
+                + "; they were not deleted and have no other replicas;"
+                + " mount their disk and restart the server, or if they are permanently lost, run cluster.forget"
+                + " -missing -node=" + server.getServer();
     }
 
     private static void addProblems(MasterHealth master, Responses responses, List<String> problems) {
@@ -132,20 +171,27 @@ public record Health(
         String silence = String.format(Locale.ROOT, "%.1f s", master.getSilentMillis() / MILLIS_PER_SECOND);
         switch (master.getPulse()) {
             case PULSE_SILENT -> {
-                if (!named) problems.add(label + " has not responded to the leader for " + silence + "; check that it is running and that the leader can reach its gRPC port");
+                if (!named)
+                    problems.add(label + " has not responded to the leader for " + silence
+                            + "; check that it is running and that the leader can reach its gRPC port");
             }
             case PULSE_LATE -> {
-                if (!named) problems.add(label + " has not responded to the leader for " + silence + "; check again shortly, and if this persists, check its host and network");
+                if (!named)
+                    problems.add(label + " has not responded to the leader for " + silence
+                            + "; check again shortly, and if this persists, check its host and network");
             }
             default -> {
                 if (master.getEntriesBehind() >= LAG_THRESHOLD_ENTRIES) {
-                    problems.add(label + " is " + master.getEntriesBehind() + " entries behind the leader; if the lag grows, check its disk and network");
+                    problems.add(label + " is " + master.getEntriesBehind()
+                            + " entries behind the leader; if the lag grows, check its disk and network");
                 }
             }
         }
     }
 
     private static String describeHeldBack(HeldBackServer server) {
-        return "volume server " + server.getServer() + " (data center " + server.getDataCenter() + ", rack " + server.getRack() + ") is excluded from writes: " + server.getReason() + "; check again in 30 seconds, and if this persists, investigate that server";
+        return "volume server " + server.getServer() + " (data center " + server.getDataCenter() + ", rack "
+                + server.getRack() + ") is excluded from writes: " + server.getReason()
+                + "; check again in 30 seconds, and if this persists, investigate that server";
     }
 }

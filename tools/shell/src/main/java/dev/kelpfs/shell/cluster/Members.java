@@ -27,7 +27,9 @@ public final class Members {
     public record Member(String address, String version, String createdAt, String dataCenter, String rack) {
         static Member of(ClusterNode node) {
             long nanos = node.getCreatedAtNs();
-            String created = nanos == 0 ? "" : Instant.ofEpochSecond(nanos / EpochNanos.PER_SECOND).toString();
+            String created = nanos == 0
+                    ? ""
+                    : Instant.ofEpochSecond(nanos / EpochNanos.PER_SECOND).toString();
             return new Member(node.getAddress(), node.getVersion(), created, node.getDataCenter(), node.getRack());
         }
     }
@@ -38,10 +40,16 @@ public final class Members {
      * @param type broker, s3 or filer
      */
     public static List<Member> of(MasterRpc masters, String type, String filerGroup) throws ServerCallException {
-        ListClusterNodesRequest request =
-                ListClusterNodesRequest.newBuilder().setClientType(type).setFilerGroup(filerGroup).build();
-        return masters.callLeader("listing " + type + " nodes", MasterRpc.SHORT, stub -> stub.listClusterNodes(request))
-                .getClusterNodesList().stream().map(Member::of).toList();
+        ListClusterNodesRequest request = ListClusterNodesRequest.newBuilder()
+                .setClientType(type)
+                .setFilerGroup(filerGroup)
+                .build();
+        return masters
+                .callLeader("listing " + type + " nodes", MasterRpc.SHORT, stub -> stub.listClusterNodes(request))
+                .getClusterNodesList()
+                .stream()
+                .map(Member::of)
+                .toList();
     }
 
     /**
@@ -50,7 +58,8 @@ public final class Members {
     public static List<ServerAddress> allServers(MasterRpc masters, ClusterTopology topology, String filerGroup)
             throws ServerCallException {
         List<ServerAddress> found = new ArrayList<>(masters(masters));
-        for (String type : List.of("filer", "s3")) of(masters, type, filerGroup).forEach(member -> add(found, member.address()));
+        for (String type : List.of("filer", "s3"))
+            of(masters, type, filerGroup).forEach(member -> add(found, member.address()));
         topology.nodes().map(NodeView::server).flatMap(Optional::stream).forEach(found::add);
         return List.copyOf(found);
     }
@@ -60,10 +69,13 @@ public final class Members {
         ServerAddress leader = masters.leader();
         List<ServerAddress> found = new ArrayList<>(List.of(leader));
         try {
-            masters.callLeader("listing masters", MasterRpc.SHORT,
+            masters.callLeader(
+                            "listing masters",
+                            MasterRpc.SHORT,
                             stub -> stub.raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()))
                     // The id contains the HTTP port; the address has only the gRPC port.
-                    .getClusterServersList().forEach(server -> add(found, server.getId()));
+                    .getClusterServersList()
+                    .forEach(server -> add(found, server.getId()));
         } catch (ServerCallException failed) {
             if (failed.code() != Status.Code.UNIMPLEMENTED && failed.code() != Status.Code.UNKNOWN) throw failed;
         }
@@ -85,8 +97,9 @@ public final class Members {
         try {
             ServerAddress address = ServerAddress.parse(text);
             // A master can have several host names. If either address is loopback, equal ports mean the same master.
-            boolean known = found.stream().anyMatch(other -> other.isSameServer(address)
-                    || (other.httpPort() == address.httpPort() && (isLocal(other) || isLocal(address))));
+            boolean known = found.stream()
+                    .anyMatch(other -> other.isSameServer(address)
+                            || (other.httpPort() == address.httpPort() && (isLocal(other) || isLocal(address))));
             if (!known) found.add(address);
         } catch (IllegalArgumentException unreadable) {
             // An address that cannot be parsed cannot be called either.

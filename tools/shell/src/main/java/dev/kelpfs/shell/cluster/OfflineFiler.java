@@ -19,14 +19,22 @@ import java.util.stream.Collectors;
 public record OfflineFiler(String filer, String group, boolean isReplaced, String since) {
     /** Returns the filers in the list whose metadata store is no longer served. */
     public static List<OfflineFiler> of(List<KnownNames> known) {
-        Set<String> connected = known.stream().filter(KnownNames::getServed).map(store -> http(store.getFiler().getAddress()))
+        Set<String> connected = known.stream()
+                .filter(KnownNames::getServed)
+                .map(store -> http(store.getFiler().getAddress()))
                 .collect(Collectors.toSet());
-        return known.stream().filter(store -> !store.getServed()).map(store -> {
-            String address = http(store.getFiler().getAddress());
-            long since = store.getFiler().getAwaySinceEpochSeconds();
-            return new OfflineFiler(address, store.getFiler().getGroup(), connected.contains(address),
-                    since == 0 ? "" : Instant.ofEpochSecond(since).toString());
-        }).toList();
+        return known.stream()
+                .filter(store -> !store.getServed())
+                .map(store -> {
+                    String address = http(store.getFiler().getAddress());
+                    long since = store.getFiler().getAwaySinceEpochSeconds();
+                    return new OfflineFiler(
+                            address,
+                            store.getFiler().getGroup(),
+                            connected.contains(address),
+                            since == 0 ? "" : Instant.ofEpochSecond(since).toString());
+                })
+                .toList();
     }
 
     private static String http(String address) {
@@ -39,6 +47,8 @@ public record OfflineFiler(String filer, String group, boolean isReplaced, Strin
 
     @Override
     public String toString() {
-        return "filer " + filer + (group.isEmpty() ? "" : " in group " + group) + (isReplaced ? " (previous metadata store)" : "") + " is offline" + (since.isEmpty() ? "" : " (since " + since + ")");
+        return "filer " + filer + (group.isEmpty() ? "" : " in group " + group)
+                + (isReplaced ? " (previous metadata store)" : "") + " is offline"
+                + (since.isEmpty() ? "" : " (since " + since + ")");
     }
 }

@@ -10,7 +10,13 @@ import java.util.Locale;
  * @param error empty if the ping succeeded
  */
 record PingCheck(
-        ServerKind fromKind, String from, ServerKind toKind, String to, long roundTripNanos, long clockDeltaNanos, String error) {
+        ServerKind fromKind,
+        String from,
+        ServerKind toKind,
+        String to,
+        long roundTripNanos,
+        long clockDeltaNanos,
+        String error) {
     private static final double NANOS_PER_MILLI = 1e6;
 
     /** The timestamps of a response in nanoseconds since the epoch, each from the clock of the server that set it. */
@@ -33,9 +39,13 @@ record PingCheck(
     @Override
     public String toString() {
         String target = fromKind == toKind ? to : toKind.displayName() + " " + to;
-        return "checking " + fromKind.displayName() + " " + from + " to " + target + " ... " + (isOk()
-                ? String.format(Locale.ROOT, "ok round trip %.3fms clock delta %.3fms", roundTripNanos / NANOS_PER_MILLI,
-                        clockDeltaNanos / NANOS_PER_MILLI)
-                : error);
+        return "checking " + fromKind.displayName() + " " + from + " to " + target + " ... "
+                + (isOk()
+                        ? String.format(
+                                Locale.ROOT,
+                                "ok round trip %.3fms clock delta %.3fms",
+                                roundTripNanos / NANOS_PER_MILLI,
+                                clockDeltaNanos / NANOS_PER_MILLI)
+                        : error);
     }
 }

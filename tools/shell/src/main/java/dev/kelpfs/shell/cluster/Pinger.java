@@ -36,18 +36,39 @@ final class Pinger {
         String operation = "ping";
         return switch (fromKind) {
             case MASTER -> {
-                var response = session.masters().callMaster(operation, from, MasterRpc.SHORT,
-                        stub -> stub.ping(PingRequest.newBuilder().setTarget(target).setTargetType(type).build()));
+                var response = session.masters()
+                        .callMaster(
+                                operation,
+                                from,
+                                MasterRpc.SHORT,
+                                stub -> stub.ping(PingRequest.newBuilder()
+                                        .setTarget(target)
+                                        .setTargetType(type)
+                                        .build()));
                 yield new Times(response.getStartTimeNs(), response.getRemoteTimeNs(), response.getStopTimeNs());
             }
             case VOLUME_SERVER -> {
-                var response = session.volumeServers().send(operation, from, MasterRpc.SHORT, stub -> stub.ping(
-                        dev.kelpfs.wire.volume.PingRequest.newBuilder().setTarget(target).setTargetType(type).build()));
+                var response = session.volumeServers()
+                        .send(
+                                operation,
+                                from,
+                                MasterRpc.SHORT,
+                                stub -> stub.ping(dev.kelpfs.wire.volume.PingRequest.newBuilder()
+                                        .setTarget(target)
+                                        .setTargetType(type)
+                                        .build()));
                 yield new Times(response.getStartTimeNs(), response.getRemoteTimeNs(), response.getStopTimeNs());
             }
             case FILER -> {
-                var response = session.filers().send(operation, from, MasterRpc.SHORT, stub -> stub.ping(
-                        dev.kelpfs.wire.filer.PingRequest.newBuilder().setTarget(target).setTargetType(type).build()));
+                var response = session.filers()
+                        .send(
+                                operation,
+                                from,
+                                MasterRpc.SHORT,
+                                stub -> stub.ping(dev.kelpfs.wire.filer.PingRequest.newBuilder()
+                                        .setTarget(target)
+                                        .setTargetType(type)
+                                        .build()));
                 yield new Times(response.getStartTimeNs(), response.getRemoteTimeNs(), response.getStopTimeNs());
             }
         };

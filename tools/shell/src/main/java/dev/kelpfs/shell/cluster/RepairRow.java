@@ -17,8 +17,17 @@ import java.time.Instant;
  * @param time when it finished, or until when it is postponed; otherwise empty
  */
 public record RepairRow(
-        String state, long volume, boolean first, String text, String from, String to, long bytes, long copied, long bytesPerSecond,
-        long secondsLeft, String time) {
+        String state,
+        long volume,
+        boolean first,
+        String text,
+        String from,
+        String to,
+        long bytes,
+        long copied,
+        long bytesPerSecond,
+        long secondsLeft,
+        String time) {
     private static final long MILLIS_PER_SECOND = 1000;
 
     public static RepairRow of(VolumeRepair repair) {
@@ -33,21 +42,35 @@ public record RepairRow(
         };
         long speed = repair.getMillis() == 0 ? 0 : repair.getCopiedBytes() * MILLIS_PER_SECOND / repair.getMillis();
         boolean isRunning = state.equals("running");
-        return new RepairRow(state, Integer.toUnsignedLong(repair.getVolumeId()), repair.getFirst(), repair.getText(), repair.getSource(),
-                repair.getTarget(), repair.getBytes(), repair.getCopiedBytes(), isRunning ? speed : 0,
+        return new RepairRow(
+                state,
+                Integer.toUnsignedLong(repair.getVolumeId()),
+                repair.getFirst(),
+                repair.getText(),
+                repair.getSource(),
+                repair.getTarget(),
+                repair.getBytes(),
+                repair.getCopiedBytes(),
+                isRunning ? speed : 0,
                 isRunning ? progress(repair).secondsLeft() : 0,
-                repair.getEpochSeconds() == 0 ? "" : Instant.ofEpochSecond(repair.getEpochSeconds()).toString());
+                repair.getEpochSeconds() == 0
+                        ? ""
+                        : Instant.ofEpochSecond(repair.getEpochSeconds()).toString());
     }
 
     /** Formats a repair as one line of a list. */
     static String line(VolumeRepair repair) {
         RepairRow row = of(repair);
-        String what = row.state + (row.first ? ", next" : "") + (row.time.isEmpty() ? "" : row.state.equals("postponed")
-                ? " until " + row.time : " " + row.time) + ": " + row.text;
-        return row.state.equals("running") && row.bytes > 0 ? progress(repair).named(what).text() : what;
+        String what = row.state + (row.first ? ", next" : "")
+                + (row.time.isEmpty() ? "" : row.state.equals("postponed") ? " until " + row.time : " " + row.time)
+                + ": " + row.text;
+        return row.state.equals("running") && row.bytes > 0
+                ? progress(repair).named(what).text()
+                : what;
     }
 
     private static ProgressState progress(VolumeRepair repair) {
-        return new ProgressState("", "", 0, 0, repair.getCopiedBytes(), repair.getBytes(), Duration.ofMillis(repair.getMillis()));
+        return new ProgressState(
+                "", "", 0, 0, repair.getCopiedBytes(), repair.getBytes(), Duration.ofMillis(repair.getMillis()));
     }
 }

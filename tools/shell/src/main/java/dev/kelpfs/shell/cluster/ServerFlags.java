@@ -25,10 +25,14 @@ public record ServerFlags(
     public static ServerFlags fetch(RpcChannels channels, ServerAddress server) {
         try {
             ProcessFlags reported = ProcessFlags.fetch(channels.to(server), TIMEOUT);
-            return new ServerFlags(server.http(), reported.process(), reported.command(), reported.version(), reported.values(), "");
+            return new ServerFlags(
+                    server.http(), reported.process(), reported.command(), reported.version(), reported.values(), "");
         } catch (StatusRuntimeException failed) {
-            return unknown(server, failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                    ? "the server does not report its flags; it runs SeaweedFS or an older release" : GrpcStatusText.of(failed.getStatus()));
+            return unknown(
+                    server,
+                    failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                            ? "the server does not report its flags; it runs SeaweedFS or an older release"
+                            : GrpcStatusText.of(failed.getStatus()));
         } catch (IllegalArgumentException invalid) {
             return unknown(server, String.valueOf(invalid.getMessage()));
         }

@@ -23,6 +23,7 @@ import java.util.Optional;
 public final class CollectionDeleteCommand implements ShellCommand {
     /** Attribute that marks a bucket with Object Lock enabled. Source: docs/protocol/s3.md, Object Lock. */
     private static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
+
     private static final String UNNAMED = "_default_";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     /** Number of polls; covers two heartbeats from every server. */
@@ -31,7 +32,10 @@ public final class CollectionDeleteCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("collection", "", "collection name; use _default_ for the unnamed collection"),
             Flag.toggle("apply", false, "delete the collection; without this flag, do a dry run"),
-            Flag.toggle("withBucket", false, "delete even if it holds a bucket's data; the objects stay listed but become unreadable"),
+            Flag.toggle(
+                    "withBucket",
+                    false,
+                    "delete even if it holds a bucket's data; the objects stay listed but become unreadable"),
             Flag.toggle("force", false, "legacy alias for -apply")));
 
     @Override
@@ -70,22 +74,27 @@ public final class CollectionDeleteCommand implements ShellCommand {
         MasterRpc masters = run.session().masters();
         long replicas = replicas(masters, collection);
         if (replicas == 0 && !CollectionListCommand.names(masters).contains(collection)) {
-            throw new CommandException("collection " + name + " not found; run collection.list to see the available collections");
+            throw new CommandException(
+                    "collection " + name + " not found; run collection.list to see the available collections");
         }
         // If both flags are set, the legacy one wins, as scripts that set both expect.
         boolean legacy = run.flags().isGiven("force");
         if (legacy) run.err().println("-force is a legacy alias for -apply");
         boolean apply = run.flags().isOn(legacy ? "force" : "apply");
         if (!apply) {
-            run.out().println("dry run: would delete " + replicas + " volume replicas of collection " + name + "; use -apply to delete them");
+            run.out()
+                    .println("dry run: would delete " + replicas + " volume replicas of collection " + name
+                            + "; use -apply to delete them");
             return;
         }
         requireNoBucket(run, collection);
-        CollectionDeleteRequest request = CollectionDeleteRequest.newBuilder().setName(collection).build();
+        CollectionDeleteRequest request =
+                CollectionDeleteRequest.newBuilder().setName(collection).build();
         masters.callLeader("deleting collection " + name, MasterRpc.LONG, stub -> stub.collectionDelete(request));
         for (int poll = 1; replicas(masters, collection) > 0; poll++) {
             if (poll == MAX_POLLS) {
-                throw new CommandException("collection " + name + " was deleted, but servers still report " + replicas(masters, collection) + " replicas of its volumes; check again with volume.list");
+                throw new CommandException("collection " + name + " was deleted, but servers still report "
+                        + replicas(masters, collection) + " replicas of its volumes; check again with volume.list");
             }
             run.session().pause().sleep(POLL_INTERVAL);
         }
@@ -115,7 +124,8 @@ public final class CollectionDeleteCommand implements ShellCommand {
     }
 
     private static CommandException unreachable(Exception failed) {
-        return new CommandException("cannot check with the filers whether the collection holds a bucket's data: " + failed.getMessage());
+        return new CommandException(
+                "cannot check with the filers whether the collection holds a bucket's data: " + failed.getMessage());
     }
 
     private static void requireNoBucket(CommandRun run, String collection, FilerClient filer, ServerAddress address)
@@ -123,17 +133,24 @@ public final class CollectionDeleteCommand implements ShellCommand {
         String buckets = filer.configuration().getDirBuckets();
         Optional<Entry> bucket = filer.find((buckets.isEmpty() ? "/buckets" : buckets) + "/" + collection);
         if (bucket.isEmpty() || !bucket.get().getIsDirectory()) return;
-        String of = "collection " + collection + " holds the data of bucket " + collection + " on filer " + address.http();
+        String of =
+                "collection " + collection + " holds the data of bucket " + collection + " on filer " + address.http();
         if (bucket.get().containsExtended(LOCK)) {
-            throw new CommandException(of + ", which has Object Lock enabled; use s3.bucket.delete -name=" + collection + ", which succeeds only if no object is locked");
+            throw new CommandException(of + ", which has Object Lock enabled; use s3.bucket.delete -name=" + collection
+                    + ", which succeeds only if no object is locked");
         }
         if (run.flags().isOn("withBucket")) return;
-        throw new CommandException(of + "; use s3.bucket.delete -name=" + collection + " to delete both, or -withBucket to delete only the data and leave the objects unreadable");
+        throw new CommandException(of + "; use s3.bucket.delete -name=" + collection
+                + " to delete both, or -withBucket to delete only the data and leave the objects unreadable");
     }
 
     private static long replicas(MasterRpc masters, String collection) throws ServerCallException {
         ClusterTopology topology = ClusterTopology.fetch(masters);
-        return topology.volumes().filter(volume -> volume.collection().equals(collection)).count()
-                + topology.ecVolumes().filter(volume -> volume.collection().equals(collection)).count();
+        return topology.volumes()
+                        .filter(volume -> volume.collection().equals(collection))
+                        .count()
+                + topology.ecVolumes()
+                        .filter(volume -> volume.collection().equals(collection))
+                        .count();
     }
 }

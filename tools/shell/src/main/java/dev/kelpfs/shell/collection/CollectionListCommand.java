@@ -1,8 +1,8 @@
 package dev.kelpfs.shell.collection;
 
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.MasterRpc;
+import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -26,7 +26,8 @@ public final class CollectionListCommand implements ShellCommand {
 
     @Override
     public String description() {
-        return "Lists the collections and their usage. Each volume is counted once, regardless of its number of" + " replicas.";
+        return "Lists the collections and their usage. Each volume is counted once, regardless of its number of"
+                + " replicas.";
     }
 
     @Override
@@ -50,9 +51,15 @@ public final class CollectionListCommand implements ShellCommand {
 
     /** Returns the names of the collections that have regular or erasure-coded volumes. */
     public static List<String> names(MasterRpc masters) throws ServerCallException {
-        CollectionListRequest request =
-                CollectionListRequest.newBuilder().setIncludeNormalVolumes(true).setIncludeEcVolumes(true).build();
-        return masters.callLeader("listing collections", MasterRpc.SHORT, stub -> stub.collectionList(request))
-                .getCollectionsList().stream().map(collection -> collection.getName()).toList();
+        CollectionListRequest request = CollectionListRequest.newBuilder()
+                .setIncludeNormalVolumes(true)
+                .setIncludeEcVolumes(true)
+                .build();
+        return masters
+                .callLeader("listing collections", MasterRpc.SHORT, stub -> stub.collectionList(request))
+                .getCollectionsList()
+                .stream()
+                .map(collection -> collection.getName())
+                .toList();
     }
 }

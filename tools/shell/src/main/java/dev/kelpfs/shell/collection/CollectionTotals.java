@@ -17,11 +17,12 @@ public final class CollectionTotals {
     private static final int DATA_SHARDS = 10;
 
     /** The totals of one collection; file counts include deleted files. */
-    public record Total(String collection, long volumeCount, long size, long fileCount, long deletedBytes, long deletion) {
+    public record Total(
+            String collection, long volumeCount, long size, long fileCount, long deletedBytes, long deletion) {
         @Override
         public String toString() {
-            return "collection:\"" + collection + "\"\tvolumeCount:" + volumeCount + "\tsize:" + size + "\tfileCount:" + fileCount
-                    + "\tdeletedBytes:" + deletedBytes + "\tdeletion:" + deletion;
+            return "collection:\"" + collection + "\"\tvolumeCount:" + volumeCount + "\tsize:" + size + "\tfileCount:"
+                    + fileCount + "\tdeletedBytes:" + deletedBytes + "\tdeletion:" + deletion;
         }
     }
 
@@ -34,7 +35,12 @@ public final class CollectionTotals {
         double deletions;
 
         Total total(String collection) {
-            return new Total(collection, ids.size(), Math.round(size), Math.round(files), Math.round(deletedBytes),
+            return new Total(
+                    collection,
+                    ids.size(),
+                    Math.round(size),
+                    Math.round(files),
+                    Math.round(deletedBytes),
                     Math.round(deletions));
         }
     }

@@ -17,8 +17,10 @@ public final class KnownCollections {
      * @param given the user's input, for the error message
      * @throws CommandException if no collection matches
      */
-    public static void requireMatch(CommandRun run, String given, Predicate<String> matches) throws CommandException, ServerCallException {
+    public static void requireMatch(CommandRun run, String given, Predicate<String> matches)
+            throws CommandException, ServerCallException {
         if (CollectionListCommand.names(run.session().masters()).stream().anyMatch(matches)) return;
-        throw new CommandException("collection " + given + " not found; run collection.list to see the available collections");
+        throw new CommandException(
+                "collection " + given + " not found; run collection.list to see the available collections");
     }
 }

@@ -53,7 +53,9 @@ public record CommandRun(
 
     /** Rejects positional arguments. */
     public void rejectArguments() throws CommandException {
-        if (!arguments.isEmpty()) throw new CommandException("unexpected arguments \"" + String.join(" ", arguments) + "\"; this command takes only flags");
+        if (!arguments.isEmpty())
+            throw new CommandException(
+                    "unexpected arguments \"" + String.join(" ", arguments) + "\"; this command takes only flags");
     }
 
     /** Returns the value of a required flag. */
@@ -66,8 +68,8 @@ public record CommandRun(
     /** Throws unless the lock is held; for commands that change the cluster only with certain flags. */
     public void requireLock() throws CommandException {
         if (holdsLock()) return;
-        throw new CommandException(session.lock().isLost() ? lockLost()
-                : "changing the cluster requires the admin lock; run lock first");
+        throw new CommandException(
+                session.lock().isLost() ? lockLost() : "changing the cluster requires the admin lock; run lock first");
     }
 
     /** Returns the error message for a command that lost the lock between two steps. */

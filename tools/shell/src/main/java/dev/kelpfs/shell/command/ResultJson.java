@@ -23,11 +23,15 @@ final class ResultJson {
             case null -> "null";
             case Boolean flag -> flag.toString();
             case Number number -> number.toString();
-            case Collection<?> all -> JsonText.array(all.stream().map(ResultJson::of).toList());
-            case Map<?, ?> members -> JsonObject.of(json -> members.forEach((name, each) -> json.raw(String.valueOf(name), of(each))));
-            case Record result -> JsonObject.of(json -> {
-                for (RecordComponent part : result.getClass().getRecordComponents()) json.raw(part.getName(), of(read(result, part)));
-            });
+            case Collection<?> all ->
+                JsonText.array(all.stream().map(ResultJson::of).toList());
+            case Map<?, ?> members ->
+                JsonObject.of(json -> members.forEach((name, each) -> json.raw(String.valueOf(name), of(each))));
+            case Record result ->
+                JsonObject.of(json -> {
+                    for (RecordComponent part : result.getClass().getRecordComponents())
+                        json.raw(part.getName(), of(read(result, part)));
+                });
             default -> JsonText.quote(value.toString());
         };
     }

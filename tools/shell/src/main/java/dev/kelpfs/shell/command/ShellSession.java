@@ -26,6 +26,17 @@ import java.util.random.RandomGenerator;
  * @param user the operator's name and host, as shown to others
  */
 public record ShellSession(
-        MasterRpc masters, VolumeServerRpc volumeServers, FilerRpc filers, AdminLock lock, String filerGroup, Sleeper pause,
-        ProgressScreen progress, RpcChannels channels, RandomGenerator random, InstantSource clock, Ticker ticker, CurrentFiler filer,
-        Supplier<Configuration> notifications, String user) {}
+        MasterRpc masters,
+        VolumeServerRpc volumeServers,
+        FilerRpc filers,
+        AdminLock lock,
+        String filerGroup,
+        Sleeper pause,
+        ProgressScreen progress,
+        RpcChannels channels,
+        RandomGenerator random,
+        InstantSource clock,
+        Ticker ticker,
+        CurrentFiler filer,
+        Supplier<Configuration> notifications,
+        String user) {}

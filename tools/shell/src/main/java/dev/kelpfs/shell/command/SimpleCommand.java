@@ -7,7 +7,8 @@ import java.io.IOException;
 import java.util.List;
 
 /** A command defined inline, for families of short, similar commands. */
-public record SimpleCommand(String name, String summary, String description, List<Flag> list, Body body) implements ShellCommand {
+public record SimpleCommand(String name, String summary, String description, List<Flag> list, Body body)
+        implements ShellCommand {
     /** The command's implementation; see {@link ShellCommand#run}. */
     @FunctionalInterface
     public interface Body {

@@ -23,21 +23,45 @@ public final class ConsoleCommands {
     private ConsoleCommands() {}
 
     /** A session, for text and JSON output. */
-    private record SessionRow(String id, String user, String way, Instant started, Instant used, Instant ends, String address, String browser) {
+    private record SessionRow(
+            String id,
+            String user,
+            String way,
+            Instant started,
+            Instant used,
+            Instant ends,
+            String address,
+            String browser) {
         static SessionRow of(ConsoleSession session) {
-            return new SessionRow(session.id(), session.user(), session.loginMethod(), session.started(), session.used(), session.ends(),
-                    session.origin().address(), session.origin().browser());
+            return new SessionRow(
+                    session.id(),
+                    session.user(),
+                    session.loginMethod(),
+                    session.started(),
+                    session.used(),
+                    session.ends(),
+                    session.origin().address(),
+                    session.origin().browser());
         }
     }
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("console.session.list", "list active console sessions",
-                        "Lists the sessions of all consoles in this cluster: user, login method, start" + " time, last activity and client.",
-                        List.of(CommandRun.FORMAT), ConsoleCommands::list),
-                new SimpleCommand("console.session.end", "revoke console sessions",
-                        "Revokes one session, or all sessions of a user, effective immediately on all" + " consoles. The user can log in again; to prevent that, use" + " s3.user.disable.\nExample: console.session.end -user=anna",
-                        List.of(ID, USER), ConsoleCommands::end));
+                new SimpleCommand(
+                        "console.session.list",
+                        "list active console sessions",
+                        "Lists the sessions of all consoles in this cluster: user, login method, start"
+                                + " time, last activity and client.",
+                        List.of(CommandRun.FORMAT),
+                        ConsoleCommands::list),
+                new SimpleCommand(
+                        "console.session.end",
+                        "revoke console sessions",
+                        "Revokes one session, or all sessions of a user, effective immediately on all"
+                                + " consoles. The user can log in again; to prevent that, use"
+                                + " s3.user.disable.\nExample: console.session.end -user=anna",
+                        List.of(ID, USER),
+                        ConsoleCommands::end));
     }
 
     private static List<ConsoleSession> sessions(CommandRun run) throws ServerCallException, IOException {
@@ -46,8 +70,14 @@ public final class ConsoleCommands {
         List<ConsoleSession> found = new ArrayList<>();
         List<Entry> page = List.of();
         do {
-            page = filer.list(ConsoleSession.DIRECTORY.toString(), page.isEmpty() ? "" : page.getLast().getName(), "", PAGE_SIZE);
-            page.forEach(file -> ConsoleSession.read(file).filter(session -> !session.isExpired(now)).ifPresent(found::add));
+            page = filer.list(
+                    ConsoleSession.DIRECTORY.toString(),
+                    page.isEmpty() ? "" : page.getLast().getName(),
+                    "",
+                    PAGE_SIZE);
+            page.forEach(file -> ConsoleSession.read(file)
+                    .filter(session -> !session.isExpired(now))
+                    .ifPresent(found::add));
         } while (page.size() == PAGE_SIZE);
         return found;
     }
@@ -55,19 +85,30 @@ public final class ConsoleCommands {
     private static void list(CommandRun run) throws CommandException, ServerCallException, IOException {
         List<SessionRow> all = sessions(run).stream().map(SessionRow::of).toList();
         if (run.wantsJson()) run.json(all);
-        else all.forEach(each -> run.out().println(each.id + "\t" + each.user + "\tby:" + each.way + "\tsince:" + each.started + "\tused:"
-                + each.used + "\tfrom:" + each.address + "\t" + each.browser));
+        else
+            all.forEach(each -> run.out()
+                    .println(each.id + "\t" + each.user + "\tby:" + each.way + "\tsince:" + each.started + "\tused:"
+                            + each.used + "\tfrom:" + each.address + "\t" + each.browser));
     }
 
     private static void end(CommandRun run) throws CommandException, ServerCallException, IOException {
         String id = run.flags().text(ID.name());
         String user = run.flags().text(USER.name());
         if (id.isEmpty() == user.isEmpty()) throw new CommandException("specify exactly one of -id and -user");
-        List<ConsoleSession> found = sessions(run).stream().filter(each -> each.id().equals(id) || each.user().equals(user)).toList();
-        if (found.isEmpty()) throw new CommandException("session not found; run console.session.list to see the active sessions");
+        List<ConsoleSession> found = sessions(run).stream()
+                .filter(each -> each.id().equals(id) || each.user().equals(user))
+                .toList();
+        if (found.isEmpty())
+            throw new CommandException("session not found; run console.session.list to see the active sessions");
         for (ConsoleSession each : found) {
-            run.session().filer().client().delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(ConsoleSession.DIRECTORY.toString()).setName(each.id()).setIsDeleteData(true).build());
+            run.session()
+                    .filer()
+                    .client()
+                    .delete(DeleteEntryRequest.newBuilder()
+                            .setDirectory(ConsoleSession.DIRECTORY.toString())
+                            .setName(each.id())
+                            .setIsDeleteData(true)
+                            .build());
         }
         run.out().println("revoked " + found.size() + (found.size() == 1 ? " session" : " sessions"));
     }

@@ -25,9 +25,17 @@ import tools.jackson.databind.json.JsonMapper;
  * @param ends when the session expires regardless of activity
  */
 public record ConsoleSession(
-        String id, String user, String loginMethod, Instant started, Instant used, Instant ends, Origin origin, Credentials credentials) {
+        String id,
+        String user,
+        String loginMethod,
+        Instant started,
+        Instant used,
+        Instant ends,
+        Origin origin,
+        Credentials credentials) {
     /** Not under {@code /etc/iam}, where any change makes gateways reload everything. */
     public static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/console-sessions");
+
     public static final Duration MAX_LIFETIME = Duration.ofHours(12);
     public static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
     private static final int FILE_MODE = 0600;
@@ -66,23 +74,48 @@ public record ConsoleSession(
 
     /** Returns the session's file, with a TTL equal to the maximum session lifetime. */
     public Entry file() {
-        ByteString text = ByteString.copyFromUtf8(JsonObject.of(json -> json.put("user", user).put("way", loginMethod)
-                .put("started", started.toString()).put("used", used.toString()).put("ends", ends.toString())
-                .put("address", origin.address).put("browser", origin.browser).put("accessKey", credentials.accessKey)
-                .put("token", credentials.token).put("proof", credentials.proof).put("renewal", credentials.renewal)
+        ByteString text = ByteString.copyFromUtf8(JsonObject.of(json -> json.put("user", user)
+                .put("way", loginMethod)
+                .put("started", started.toString())
+                .put("used", used.toString())
+                .put("ends", ends.toString())
+                .put("address", origin.address)
+                .put("browser", origin.browser)
+                .put("accessKey", credentials.accessKey)
+                .put("token", credentials.token)
+                .put("proof", credentials.proof)
+                .put("renewal", credentials.renewal)
                 .put("validUntil", credentials.validUntil.toString())));
-        return Entry.newBuilder().setName(id).setContent(text).setAttributes(FuseAttributes.newBuilder().setFileMode(FILE_MODE)
-                .setMtime(used.getEpochSecond()).setCrtime(started.getEpochSecond()).setTtlSec((int) MAX_LIFETIME.toSeconds())
-                .setMime("application/json").setFileSize(text.size())).build();
+        return Entry.newBuilder()
+                .setName(id)
+                .setContent(text)
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(FILE_MODE)
+                        .setMtime(used.getEpochSecond())
+                        .setCrtime(started.getEpochSecond())
+                        .setTtlSec((int) MAX_LIFETIME.toSeconds())
+                        .setMime("application/json")
+                        .setFileSize(text.size()))
+                .build();
     }
 
     /** Parses a session file; returns empty if the file is not a valid session. */
     public static Optional<ConsoleSession> read(Entry file) {
         try {
             JsonNode json = JSON.readTree(file.getContent().toStringUtf8());
-            return Optional.of(new ConsoleSession(file.getName(), text(json, "user"), text(json, "way"), time(json, "started"),
-                    time(json, "used"), time(json, "ends"), new Origin(text(json, "address"), text(json, "browser")),
-                    new Credentials(text(json, "accessKey"), text(json, "token"), text(json, "proof"), text(json, "renewal"),
+            return Optional.of(new ConsoleSession(
+                    file.getName(),
+                    text(json, "user"),
+                    text(json, "way"),
+                    time(json, "started"),
+                    time(json, "used"),
+                    time(json, "ends"),
+                    new Origin(text(json, "address"), text(json, "browser")),
+                    new Credentials(
+                            text(json, "accessKey"),
+                            text(json, "token"),
+                            text(json, "proof"),
+                            text(json, "renewal"),
                             time(json, "validUntil"))));
         } catch (JacksonException | DateTimeException corrupt) {
             return Optional.empty();

@@ -22,7 +22,10 @@ import java.util.stream.Collectors;
 public final class EcBalanceCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeIds", "", "comma-separated ids of the volumes to balance"),
-            Flag.text("collection", EcCommands.EACH_COLLECTION, "balance only this collection; use _default for the unnamed collection"),
+            Flag.text(
+                    "collection",
+                    EcCommands.EACH_COLLECTION,
+                    "balance only this collection; use _default for the unnamed collection"),
             Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
             Flag.toggle("force", false, "legacy alias for -apply"),
             Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of volumes to process in parallel"),
@@ -65,15 +68,24 @@ public final class EcBalanceCommand implements ShellCommand {
         boolean apply = EcCommands.applies(run);
         boolean json = run.wantsJson();
         EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
-        Predicate<VolumeShards> selected = EcCommands.selected("volumeIds", run, cluster).and(EcCommands.inCollection(run));
+        Predicate<VolumeShards> selected =
+                EcCommands.selected("volumeIds", run, cluster).and(EcCommands.inCollection(run));
         ShardBalancing balancing = new ShardBalancing(EcCommands.context(run));
         if (apply) cluster = mountLeftovers(balancing, cluster, selected);
-        List<ShardBalance.Steps> plan = within(run.flags().text("dataCenter"), cluster, ShardBalance.plan(cluster, selected));
+        List<ShardBalance.Steps> plan =
+                within(run.flags().text("dataCenter"), cluster, ShardBalance.plan(cluster, selected));
         if (apply && (json || !plan.isEmpty())) {
-            EcCommands.eachVolume(run, "moving shards", plan, steps -> steps.volume().id(), run.flags().integer("maxParallelization"),
+            EcCommands.eachVolume(
+                    run,
+                    "moving shards",
+                    plan,
+                    steps -> steps.volume().id(),
+                    run.flags().integer("maxParallelization"),
                     balancing::apply);
         } else if (json) {
-            run.json(plan.stream().map(steps -> new Row(steps.volume().id().value(), steps.describe())).toList());
+            run.json(plan.stream()
+                    .map(steps -> new Row(steps.volume().id().value(), steps.describe()))
+                    .toList());
         } else if (plan.isEmpty()) {
             run.out().println("nothing to do");
         } else {
@@ -86,15 +98,25 @@ public final class EcBalanceCommand implements ShellCommand {
     private static List<ShardBalance.Steps> within(String dataCenter, EcCluster cluster, List<ShardBalance.Steps> plan)
             throws CommandException {
         if (dataCenter.isEmpty()) return plan;
-        Set<ServerAddress> inDataCenter = cluster.servers().stream().filter(server -> server.dataCenter().equals(dataCenter))
-                .map(EcServer::address).collect(Collectors.toSet());
+        Set<ServerAddress> inDataCenter = cluster.servers().stream()
+                .filter(server -> server.dataCenter().equals(dataCenter))
+                .map(EcServer::address)
+                .collect(Collectors.toSet());
         if (inDataCenter.isEmpty()) {
-            throw new CommandException("no servers in data center " + dataCenter + "; known data centers: " + cluster.servers().stream().map(EcServer::dataCenter).distinct().sorted().toList());
+            throw new CommandException("no servers in data center " + dataCenter + "; known data centers: "
+                    + cluster.servers().stream()
+                            .map(EcServer::dataCenter)
+                            .distinct()
+                            .sorted()
+                            .toList());
         }
-        return plan.stream().filter(steps -> inDataCenter.containsAll(steps.servers())).toList();
+        return plan.stream()
+                .filter(steps -> inDataCenter.containsAll(steps.servers()))
+                .toList();
     }
 
-    private static EcCluster mountLeftovers(ShardBalancing balancing, EcCluster cluster, Predicate<VolumeShards> selected)
+    private static EcCluster mountLeftovers(
+            ShardBalancing balancing, EcCluster cluster, Predicate<VolumeShards> selected)
             throws CommandException, InterruptedException {
         try {
             return balancing.mountLeftovers(cluster, selected);

@@ -48,20 +48,29 @@ public final class EcCheckReplicationCommand implements ShellCommand {
      *
      * @param shards the servers holding each shard
      */
-    private record Row(long volume, String collection, List<Integer> missing, List<Integer> surplus, Map<Integer, List<String>> shards) {
+    private record Row(
+            long volume,
+            String collection,
+            List<Integer> missing,
+            List<Integer> surplus,
+            Map<Integer, List<String>> shards) {
         static Row of(VolumeShards volume) {
             Map<Integer, List<String>> servers = new TreeMap<>();
             for (ServerAddress holder : volume.shards().keySet()) {
                 for (int left = volume.on(holder); left != 0; left &= left - 1) {
-                    servers.computeIfAbsent(Integer.numberOfTrailingZeros(left), _ -> new ArrayList<>()).add(holder.http());
+                    servers.computeIfAbsent(Integer.numberOfTrailingZeros(left), _ -> new ArrayList<>())
+                            .add(holder.http());
                 }
             }
             servers.values().forEach(holders -> holders.sort(null));
             List<Integer> missing = new ArrayList<>();
-            for (int left = volume.missing(); left != 0; left &= left - 1) missing.add(Integer.numberOfTrailingZeros(left));
+            for (int left = volume.missing(); left != 0; left &= left - 1)
+                missing.add(Integer.numberOfTrailingZeros(left));
             List<Integer> surplus = servers.entrySet().stream()
-                    .filter(shard -> shard.getValue().size() > 1 || shard.getKey() >= volume.ratio().total())
-                    .map(Map.Entry::getKey).toList();
+                    .filter(shard -> shard.getValue().size() > 1
+                            || shard.getKey() >= volume.ratio().total())
+                    .map(Map.Entry::getKey)
+                    .toList();
             return new Row(volume.id().value(), volume.collection().text(), missing, surplus, servers);
         }
 
@@ -81,16 +90,21 @@ public final class EcCheckReplicationCommand implements ShellCommand {
         run.rejectArguments();
         boolean json = run.wantsJson();
         EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
-        List<Row> unhealthy = cluster.ecVolumes().values().stream().filter(EcCommands.selected("volumeIds", run, cluster))
-                .map(Row::of).filter(row -> !row.isHealthy()).toList();
+        List<Row> unhealthy = cluster.ecVolumes().values().stream()
+                .filter(EcCommands.selected("volumeIds", run, cluster))
+                .map(Row::of)
+                .filter(row -> !row.isHealthy())
+                .toList();
         if (json) run.json(unhealthy);
         else if (unhealthy.isEmpty()) run.out().println("EC volumes are healthy.");
         else unhealthy.forEach(row -> print(run, row));
-        if (!unhealthy.isEmpty()) throw new CommandException(unhealthy.size() + " erasure-coded volumes have missing or duplicate shards");
+        if (!unhealthy.isEmpty())
+            throw new CommandException(unhealthy.size() + " erasure-coded volumes have missing or duplicate shards");
     }
 
     private static void print(CommandRun run, Row row) {
         run.out().println(row);
-        if (run.flags().isOn("details")) row.shards.forEach((shard, servers) -> run.out().println("  shard " + shard + ": " + servers));
+        if (run.flags().isOn("details"))
+            row.shards.forEach((shard, servers) -> run.out().println("  shard " + shard + ": " + servers));
     }
 }

@@ -41,10 +41,11 @@ final class EcCommands {
 
     /** Help text for flags parsed by {@link #collections}. */
     static final String MATCHING =
-            "volumes in collections that match this regular expression;" + " use _default for the unnamed collection";
+            "volumes in collections that match this regular expression; use _default for the unnamed collection";
 
     /** Explains why shard placement flags have no effect. */
-    static final String SPREAD = "shards are always spread as widely as possible across data centers, racks and servers";
+    static final String SPREAD =
+            "shards are always spread as widely as possible across data centers, racks and servers";
 
     private static final int MAX_CONCURRENT = 1_000;
 
@@ -66,10 +67,13 @@ final class EcCommands {
         if (requested.isEmpty()) return;
         Set<String> types = new TreeSet<>();
         ClusterTopology.response(run.session().masters()).getTopologyInfo().getDataCenterInfosList().stream()
-                .flatMap(center -> center.getRackInfosList().stream()).flatMap(rack -> rack.getDataNodeInfosList().stream())
-                .flatMap(node -> node.getDiskInfosMap().keySet().stream()).forEach(type -> types.add(type.isEmpty() ? "hdd" : type));
+                .flatMap(center -> center.getRackInfosList().stream())
+                .flatMap(rack -> rack.getDataNodeInfosList().stream())
+                .flatMap(node -> node.getDiskInfosMap().keySet().stream())
+                .forEach(type -> types.add(type.isEmpty() ? "hdd" : type));
         if (types.equals(Set.of(requested))) return;
-        throw new CommandException("cannot honor -diskType=" + requested + ": the cluster has disk types " + types + ", and each server chooses the disk itself; omit the flag");
+        throw new CommandException("cannot honor -diskType=" + requested + ": the cluster has disk types " + types
+                + ", and each server chooses the disk itself; omit the flag");
     }
 
     /** A query against the cluster. */
@@ -104,7 +108,11 @@ final class EcCommands {
     static EcContext context(CommandRun run) {
         ShardRatios ratios = new ReportedRatios(run.session().channels());
         return new EcContext(
-                run.session().channels(), run.session().random(), () -> cluster(run, ratios), run::holdsLock, run.session().pause()::sleep,
+                run.session().channels(),
+                run.session().random(),
+                () -> cluster(run, ratios),
+                run::holdsLock,
+                run.session().pause()::sleep,
                 step -> (run.isMachineReadable() ? run.err() : run.out()).println(step));
     }
 
@@ -115,9 +123,11 @@ final class EcCommands {
 
     private static EcCluster cluster(CommandRun run, ShardRatios ratios) throws StepFailedException {
         try {
-            return EcCluster.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), ratios);
+            return EcCluster.of(
+                    ClusterTopology.response(run.session().masters()).getTopologyInfo(), ratios);
         } catch (ServerCallException | IllegalArgumentException unknown) {
-            throw new StepFailedException("cannot get the cluster topology from the master: " + unknown.getMessage(), unknown);
+            throw new StepFailedException(
+                    "cannot get the cluster topology from the master: " + unknown.getMessage(), unknown);
         }
     }
 
@@ -148,7 +158,8 @@ final class EcCommands {
         Set<VolumeId> ids = new HashSet<>();
         for (long id : VolumeIdFlags.list(run.flags().text(flag))) {
             VolumeId volume = new VolumeId((int) id);
-            if (!cluster.ecVolumes().containsKey(volume)) throw new CommandException("erasure-coded volume " + volume + " not found");
+            if (!cluster.ecVolumes().containsKey(volume))
+                throw new CommandException("erasure-coded volume " + volume + " not found");
             ids.add(volume);
         }
         return volume -> ids.isEmpty() || ids.contains(volume.id());
@@ -169,7 +180,12 @@ final class EcCommands {
      * @throws CommandException listing every failure
      */
     static <T> void eachVolume(
-            CommandRun run, String label, List<T> volumes, Function<T, VolumeId> id, long parallel, Operation<T> operation)
+            CommandRun run,
+            String label,
+            List<T> volumes,
+            Function<T, VolumeId> id,
+            long parallel,
+            Operation<T> operation)
             throws CommandException, InterruptedException {
         List<Result> results = Collections.synchronizedList(new ArrayList<>());
         try (Progress progress = run.progress(label, "volumes").withTotal(volumes.size(), 0)) {
@@ -194,7 +210,8 @@ final class EcCommands {
      *
      * @throws CommandException listing every failure
      */
-    static <T> void each(List<T> volumes, long parallel, Operation<T> operation) throws CommandException, InterruptedException {
+    static <T> void each(List<T> volumes, long parallel, Operation<T> operation)
+            throws CommandException, InterruptedException {
         Semaphore running = new Semaphore(Math.clamp(parallel, 1, MAX_CONCURRENT));
         List<String> problems = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -215,7 +232,8 @@ final class EcCommands {
                     try {
                         one.get();
                     } catch (ExecutionException failed) {
-                        if (!(failed.getCause() instanceof StepFailedException cause)) throw new IllegalStateException(failed.getCause());
+                        if (!(failed.getCause() instanceof StepFailedException cause))
+                            throw new IllegalStateException(failed.getCause());
                         problems.add(String.valueOf(cause.getMessage()));
                     }
                 }

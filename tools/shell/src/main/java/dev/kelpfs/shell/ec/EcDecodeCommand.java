@@ -23,7 +23,8 @@ public final class EcDecodeCommand implements ShellCommand {
             Flag.text("volumeId", "", "id of the volume to decode"),
             Flag.text("collection", "", "without -volumeId: decode all " + EcCommands.MATCHING),
             Flag.toggle("apply", true, "use -apply=false for a dry run that lists the volumes to decode"),
-            Flag.toggle("checkMinFreeSpace", true, "check for free space first").unneeded("free space is always checked before decoding"),
+            Flag.toggle("checkMinFreeSpace", true, "check for free space first")
+                    .unneeded("free space is always checked before decoding"),
             Flag.integer("batchSize", 10, "number of volumes per batch").unneeded("volumes are decoded one at a time"),
             Flag.text("diskType", "", "disk type for the decoded volume"),
             CommandRun.FORMAT));
@@ -65,7 +66,8 @@ public final class EcDecodeCommand implements ShellCommand {
         EcContext context = EcCommands.context(run);
         boolean apply = run.flags().isOn("apply");
         if (apply) run.requireLock();
-        List<VolumeId> ids = run.flags().text("volumeId").isEmpty() ? selected(run, context)
+        List<VolumeId> ids = run.flags().text("volumeId").isEmpty()
+                ? selected(run, context)
                 : List.of(new VolumeId((int) VolumeIdFlags.one(run.flags().text("volumeId"))));
         if (apply) {
             EcCommands.eachVolume(run, "decoding", ids, id -> id, 1, new VolumeDecoding(context)::decode);
@@ -76,13 +78,21 @@ public final class EcDecodeCommand implements ShellCommand {
         for (VolumeId id : ids) {
             VolumeShards volume = cluster.ecVolumes().get(id);
             if (volume == null) throw new CommandException("erasure-coded volume " + id + " not found");
-            rows.add(new Row(id.value(), volume.shards().keySet().stream().map(ServerAddress::http).sorted().toList()));
+            rows.add(new Row(
+                    id.value(),
+                    volume.shards().keySet().stream()
+                            .map(ServerAddress::http)
+                            .sorted()
+                            .toList()));
         }
         if (run.wantsJson()) {
             run.json(rows);
             return;
         }
-        for (Row row : rows) run.out().println("would decode volume " + row.volume + " to a regular volume; its shards are on " + row.shards);
+        for (Row row : rows)
+            run.out()
+                    .println("would decode volume " + row.volume + " to a regular volume; its shards are on "
+                            + row.shards);
     }
 
     private static List<VolumeId> selected(CommandRun run, EcContext context) throws CommandException {
@@ -90,7 +100,9 @@ public final class EcDecodeCommand implements ShellCommand {
         Predicate<String> collections = EcCommands.collections(run.required("collection"));
         EcCluster cluster = EcCommands.require(context.master()::cluster);
         List<VolumeId> ids = cluster.ecVolumes().values().stream()
-                .filter(volume -> collections.test(volume.collection().text())).map(volume -> volume.id()).toList();
+                .filter(volume -> collections.test(volume.collection().text()))
+                .map(volume -> volume.id())
+                .toList();
         if (ids.isEmpty()) throw new CommandException("no erasure-coded volumes found in matching collections");
         return ids;
     }

@@ -27,21 +27,27 @@ import java.util.function.Predicate;
 
 /** The {@code ec.encode} command. */
 public final class EcEncodeCommand implements ShellCommand {
-    private static final String SEQUENTIAL = "volumes are encoded one at a time, because each one loads its server's disk";
+    private static final String SEQUENTIAL =
+            "volumes are encoded one at a time, because each one loads its server's disk";
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "id of the volume to encode"),
             Flag.text("volumeIds", "", "comma-separated ids of the volumes to encode"),
             Flag.text("collection", "", "without ids: encode full, idle " + EcCommands.MATCHING),
             Flag.decimal("fullPercent", "95", "minimum volume size, as a percentage of the size limit"),
             Flag.duration("quietFor", "1h", "minimum time since the volume was last modified"),
-            Flag.text("ratio", ShardRatio.DEFAULT.toString(),
-                    "number of data and parity shards; a non-default ratio requires all volume servers to" + " run Kelp"),
+            Flag.text(
+                    "ratio",
+                    ShardRatio.DEFAULT.toString(),
+                    "number of data and parity shards; a non-default ratio requires all volume servers to"
+                            + " run Kelp"),
             Flag.toggle("apply", true, "use -apply=false for a dry run that shows shard placement and fault tolerance"),
             Flag.toggle("force", false, "encode even if a single server failure would lose the volume"),
             Flag.text("sourceDiskType", "", "without ids: select only volumes on this disk type, e.g. hdd or ssd"),
             Flag.text("diskType", "", "disk type for shards"),
-            Flag.integer("maxParallelization", 10, "number of volumes to process in parallel").unneeded(SEQUENTIAL),
-            Flag.integer("batchSize", 10, "number of volumes per rebalancing batch").unneeded(SEQUENTIAL),
+            Flag.integer("maxParallelization", 10, "number of volumes to process in parallel")
+                    .unneeded(SEQUENTIAL),
+            Flag.integer("batchSize", 10, "number of volumes per rebalancing batch")
+                    .unneeded(SEQUENTIAL),
             Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.SPREAD),
             Flag.toggle("rebalance", true, "rebalance shards after encoding").unneeded(EcCommands.SPREAD),
             Flag.toggle("verbose", false, "print each step").unneeded("each step is always printed"),
@@ -72,10 +78,21 @@ public final class EcEncodeCommand implements ShellCommand {
     }
 
     /** One planned encoding in the output. */
-    private record Row(long volume, String ratio, int servers, FaultTolerance survives, FaultTolerance copiesSurvive, String text) {
+    private record Row(
+            long volume,
+            String ratio,
+            int servers,
+            FaultTolerance survives,
+            FaultTolerance copiesSurvive,
+            String text) {
         static Row of(EncodingPlan plan) {
-            return new Row(plan.result().id().value(), plan.result().ratio().toString(), plan.result().shards().size(), plan.after(),
-                    plan.before(), plan.toString());
+            return new Row(
+                    plan.result().id().value(),
+                    plan.result().ratio().toString(),
+                    plan.result().shards().size(),
+                    plan.after(),
+                    plan.before(),
+                    plan.toString());
         }
     }
 
@@ -88,18 +105,24 @@ public final class EcEncodeCommand implements ShellCommand {
         if (apply) run.requireLock();
         ShardRatio ratio = ratio(run.flags().text("ratio"));
         List<Long> ids = new ArrayList<>(VolumeIdFlags.list(run.flags().text("volumeIds")));
-        if (!run.flags().text("volumeId").isEmpty()) ids.add(VolumeIdFlags.one(run.flags().text("volumeId")));
+        if (!run.flags().text("volumeId").isEmpty())
+            ids.add(VolumeIdFlags.one(run.flags().text("volumeId")));
         EcContext context = EcCommands.context(run);
         EcCluster cluster = EcCommands.require(context.master()::cluster);
         boolean named = !ids.isEmpty();
         if (!named) ids.addAll(selected(run, cluster, ratio));
-        List<EncodingPlan> plans = ids.stream().map(id -> new VolumeId((int) (long) id)).filter(cluster.plain()::containsKey)
-                .map(id -> EncodingPlan.of(cluster, id, ratio)).toList();
+        List<EncodingPlan> plans = ids.stream()
+                .map(id -> new VolumeId((int) (long) id))
+                .filter(cluster.plain()::containsKey)
+                .map(id -> EncodingPlan.of(cluster, id, ratio))
+                .toList();
         if (apply) {
             if (!run.flags().isOn("force")) rejectFragile(plans);
             // One at a time: each encoding loads its server's disk and competes for the same free space.
-            List<VolumeId> volumes = ids.stream().map(id -> new VolumeId((int) (long) id)).toList();
-            EcCommands.eachVolume(run, "encoding", volumes, id -> id, 1, id -> new VolumeEncoding(context, id, ratio).run());
+            List<VolumeId> volumes =
+                    ids.stream().map(id -> new VolumeId((int) (long) id)).toList();
+            EcCommands.eachVolume(
+                    run, "encoding", volumes, id -> id, 1, id -> new VolumeEncoding(context, id, ratio).run());
         } else if (json) {
             run.json(plans.stream().map(Row::of).toList());
         } else {
@@ -108,7 +131,8 @@ public final class EcEncodeCommand implements ShellCommand {
         if (ids.isEmpty() && !json) {
             run.out().println("no full, idle volumes found; specify -volumeIds, or adjust -fullPercent and -quietFor");
         }
-        if (!apply && plans.size() < ids.size()) throw new CommandException("some of these volumes do not exist or are already encoded");
+        if (!apply && plans.size() < ids.size())
+            throw new CommandException("some of these volumes do not exist or are already encoded");
     }
 
     private static ShardRatio ratio(String text) throws CommandException {
@@ -120,33 +144,44 @@ public final class EcEncodeCommand implements ShellCommand {
     }
 
     private static void rejectFragile(List<EncodingPlan> plans) throws CommandException {
-        Optional<EncodingPlan> fragile = plans.stream().filter(plan -> plan.after().servers() == 0).findFirst();
+        Optional<EncodingPlan> fragile =
+                plans.stream().filter(plan -> plan.after().servers() == 0).findFirst();
         if (fragile.isEmpty()) return;
-        throw new CommandException("a single server failure would lose " + fragile.get().result() + ", whose shards would be on only " + fragile.get().result().shards().size() + " servers; add servers, free up space, or use -force");
+        throw new CommandException("a single server failure would lose "
+                + fragile.get().result() + ", whose shards would be on only "
+                + fragile.get().result().shards().size() + " servers; add servers, free up space, or use -force");
     }
 
-    private static List<Long> selected(CommandRun run, EcCluster cluster, ShardRatio ratio) throws CommandException, ServerCallException {
+    private static List<Long> selected(CommandRun run, EcCluster cluster, ShardRatio ratio)
+            throws CommandException, ServerCallException {
         EncodingPolicy policy;
         try {
             Predicate<String> collections = EcCommands.collections(run.flags().text("collection"));
             if (!run.flags().text("collection").isEmpty()) {
                 KnownCollections.requireMatch(run, run.flags().text("collection"), collections);
             }
-            policy = new EncodingPolicy(name -> Optional.of(ratio).filter(_ -> collections.test(name)),
-                    run.flags().decimal("fullPercent"), run.flags().duration("quietFor"));
+            policy = new EncodingPolicy(
+                    name -> Optional.of(ratio).filter(_ -> collections.test(name)),
+                    run.flags().decimal("fullPercent"),
+                    run.flags().duration("quietFor"));
         } catch (IllegalArgumentException invalid) {
             throw new CommandException("-collection, -fullPercent or -quietFor: " + invalid.getMessage());
         }
         long limitBytes = ClusterTopology.response(run.session().masters()).getVolumeSizeLimitMb() << 20;
         // Use the master's clock, because volume timestamps come from the servers.
-        long nanos = run.session().masters().callLeader("ping", MasterRpc.SHORT, stub -> stub.ping(PingRequest.getDefaultInstance()))
+        long nanos = run.session()
+                .masters()
+                .callLeader("ping", MasterRpc.SHORT, stub -> stub.ping(PingRequest.getDefaultInstance()))
                 .getStartTimeNs();
         long now = Duration.ofNanos(nanos).toSeconds();
         String disk = run.flags().text("sourceDiskType");
         return cluster.plain().entrySet().stream()
-                .filter(volume -> disk.isEmpty() || volume.getValue().stream().allMatch(replica -> EcCommands.isOn(replica.volume(), disk)))
+                .filter(volume -> disk.isEmpty()
+                        || volume.getValue().stream().allMatch(replica -> EcCommands.isOn(replica.volume(), disk)))
                 .filter(volume -> !cluster.ecVolumes().containsKey(volume.getKey()))
-                .filter(volume -> policy.ratio(volume.getValue(), limitBytes, now).isPresent())
-                .map(volume -> volume.getKey().value()).toList();
+                .filter(volume ->
+                        policy.ratio(volume.getValue(), limitBytes, now).isPresent())
+                .map(volume -> volume.getKey().value())
+                .toList();
     }
 }

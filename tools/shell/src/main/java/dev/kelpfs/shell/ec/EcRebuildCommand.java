@@ -15,7 +15,10 @@ import java.util.List;
 public final class EcRebuildCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeIds", "", "comma-separated ids of the volumes to rebuild"),
-            Flag.text("collection", EcCommands.EACH_COLLECTION, "rebuild only this collection; use _default for the unnamed collection"),
+            Flag.text(
+                    "collection",
+                    EcCommands.EACH_COLLECTION,
+                    "rebuild only this collection; use _default for the unnamed collection"),
             Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
             Flag.toggle("force", false, "legacy alias for -apply"),
             Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of volumes to process in parallel"),
@@ -54,24 +57,42 @@ public final class EcRebuildCommand implements ShellCommand {
         EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
         List<VolumeShards> incomplete = cluster.ecVolumes().values().stream()
                 .filter(EcCommands.selected("volumeIds", run, cluster))
-                .filter(EcCommands.inCollection(run)).filter(volume -> volume.missing() != 0).toList();
+                .filter(EcCommands.inCollection(run))
+                .filter(volume -> volume.missing() != 0)
+                .toList();
         boolean json = run.wantsJson();
         boolean apply = EcCommands.applies(run);
         if (json && !apply) {
             run.json(incomplete.stream()
-                    .map(volume -> new Row(volume.id().value(), Integer.bitCount(volume.missing()), volume.isReadable())).toList());
+                    .map(volume ->
+                            new Row(volume.id().value(), Integer.bitCount(volume.missing()), volume.isReadable()))
+                    .toList());
             return;
         }
-        if (!json) incomplete.forEach(volume -> run.out().println(volume + " is missing " + Integer.bitCount(volume.missing()) + " shards"));
+        if (!json)
+            incomplete.forEach(volume ->
+                    run.out().println(volume + " is missing " + Integer.bitCount(volume.missing()) + " shards"));
         if (apply) {
             ShardRebuild rebuild = new ShardRebuild(EcCommands.context(run));
-            EcCommands.eachVolume(run, "rebuilding", incomplete, VolumeShards::id, run.flags().integer("maxParallelization"),
+            EcCommands.eachVolume(
+                    run,
+                    "rebuilding",
+                    incomplete,
+                    VolumeShards::id,
+                    run.flags().integer("maxParallelization"),
                     volume -> rebuild.rebuild(cluster, volume));
             if (incomplete.isEmpty() && !json) run.out().println("no missing shards");
             return;
         }
-        run.out().println(incomplete.isEmpty() ? "no missing shards" : "dry run: no changes made; use -apply to rebuild the shards");
-        List<String> lost = incomplete.stream().filter(volume -> !volume.isReadable()).map(VolumeShards::tooFewShards).toList();
+        run.out()
+                .println(
+                        incomplete.isEmpty()
+                                ? "no missing shards"
+                                : "dry run: no changes made; use -apply to rebuild the shards");
+        List<String> lost = incomplete.stream()
+                .filter(volume -> !volume.isReadable())
+                .map(VolumeShards::tooFewShards)
+                .toList();
         if (!lost.isEmpty()) throw new CommandException(String.join("; ", lost));
     }
 }

@@ -27,7 +27,10 @@ public final class EcScrubCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "comma-separated ids of the volumes to scrub"),
             Flag.text("node", "", "scrub only shards on these volume servers (comma-separated host:port)"),
-            Flag.text("mode", "local", "index, checksum, local (index and checksum), or full (reads every file from the shards)"),
+            Flag.text(
+                    "mode",
+                    "local",
+                    "index, checksum, local (index and checksum), or full (reads every file from the shards)"),
             Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of servers to scrub in parallel"),
             Flag.toggle("details", false, "print details of each corruption found")));
 
@@ -68,17 +71,26 @@ public final class EcScrubCommand implements ShellCommand {
         List<String> nodes = List.of(run.flags().text("node").split(","));
         EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
         for (String node : nodes) {
-            if (node.isEmpty() || cluster.servers().stream().anyMatch(server -> server.address().http().equals(node))) continue;
-            throw new CommandException("volume server " + node + " not found; run volume.list to see the available servers");
+            if (node.isEmpty()
+                    || cluster.servers().stream()
+                            .anyMatch(server -> server.address().http().equals(node))) continue;
+            throw new CommandException(
+                    "volume server " + node + " not found; run volume.list to see the available servers");
         }
         Map<String, Part> parts = new TreeMap<>();
-        for (VolumeShards volume : cluster.ecVolumes().values().stream().filter(EcCommands.selected("volumeId", run, cluster)).toList()) {
+        for (VolumeShards volume : cluster.ecVolumes().values().stream()
+                .filter(EcCommands.selected("volumeId", run, cluster))
+                .toList()) {
             List<ServerAddress> holders = volume.shards().keySet().stream()
                     .filter(server -> nodes.equals(List.of("")) || nodes.contains(server.http()))
-                    .sorted(Comparator.comparing(ServerAddress::toString)).toList();
+                    .sorted(Comparator.comparing(ServerAddress::toString))
+                    .toList();
             // In full mode, any one holder can check all files, since it reads the other shards from its peers.
-            for (ServerAddress holder : mode == VolumeScrubMode.FULL ? holders.subList(0, Math.min(1, holders.size())) : holders) {
-                parts.computeIfAbsent(holder.toString(), _ -> new Part(holder, new ArrayList<>())).volumes.add(volume);
+            for (ServerAddress holder :
+                    mode == VolumeScrubMode.FULL ? holders.subList(0, Math.min(1, holders.size())) : holders) {
+                parts.computeIfAbsent(holder.toString(), _ -> new Part(holder, new ArrayList<>()))
+                        .volumes
+                        .add(volume);
             }
         }
         Collection<String> broken = new ArrayList<>();
@@ -88,20 +100,28 @@ public final class EcScrubCommand implements ShellCommand {
                 progress.add(1, 0);
             });
         }
-        if (!broken.isEmpty()) throw new CommandException(broken.stream().sorted().collect(Collectors.joining("; ")));
+        if (!broken.isEmpty())
+            throw new CommandException(broken.stream().sorted().collect(Collectors.joining("; ")));
     }
 
-    private static void scrub(CommandRun run, Part part, VolumeScrubMode mode, Collection<String> broken) throws StepFailedException {
+    private static void scrub(CommandRun run, Part part, VolumeScrubMode mode, Collection<String> broken)
+            throws StepFailedException {
         ScrubEcVolumeRequest.Builder request = ScrubEcVolumeRequest.newBuilder().setMode(mode);
         part.volumes.forEach(volume -> request.addVolumeIds(volume.id().bits()));
-        ScrubEcVolumeResponse found = new VolumeServers(run.session().channels()).invoke("scrub its shards", part.server,
-                VolumeServers.LONG_TIMEOUT, stub -> stub.scrubEcVolume(request.build()));
+        ScrubEcVolumeResponse found = new VolumeServers(run.session().channels())
+                .invoke(
+                        "scrub its shards",
+                        part.server,
+                        VolumeServers.LONG_TIMEOUT,
+                        stub -> stub.scrubEcVolume(request.build()));
         synchronized (broken) {
-            run.out().println(part.server + ": " + found.getTotalVolumes() + " volumes with " + found.getTotalFiles() + " files, "
-                    + found.getBrokenVolumeIdsCount() + " broken");
-            if (run.flags().isOn("details")) found.getDetailsList().forEach(detail -> run.out().println("  " + detail));
-            found.getBrokenVolumeIdsList().forEach(
-                    id -> broken.add("broken: volume " + Integer.toUnsignedString(id) + " on " + part.server));
+            run.out()
+                    .println(part.server + ": " + found.getTotalVolumes() + " volumes with " + found.getTotalFiles()
+                            + " files, " + found.getBrokenVolumeIdsCount() + " broken");
+            if (run.flags().isOn("details"))
+                found.getDetailsList().forEach(detail -> run.out().println("  " + detail));
+            found.getBrokenVolumeIdsList()
+                    .forEach(id -> broken.add("broken: volume " + Integer.toUnsignedString(id) + " on " + part.server));
         }
     }
 

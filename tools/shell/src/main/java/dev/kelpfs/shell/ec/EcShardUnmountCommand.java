@@ -61,11 +61,13 @@ public final class EcShardUnmountCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException {
         run.rejectArguments();
         VolumeId id = new VolumeId((int) VolumeIdFlags.one(run.required("volumeId")));
-        VolumeShards volume = EcCommands.require(() -> EcCommands.cluster(run)).ecVolumes().get(id);
+        VolumeShards volume =
+                EcCommands.require(() -> EcCommands.cluster(run)).ecVolumes().get(id);
         if (volume == null) throw new CommandException("erasure-coded volume " + id + " not found");
         List<Shard> all = new ArrayList<>();
         volume.shards().forEach((server, bits) -> {
-            for (int left = bits; left != 0; left &= left - 1) all.add(new Shard(Integer.numberOfTrailingZeros(left), server));
+            for (int left = bits; left != 0; left &= left - 1)
+                all.add(new Shard(Integer.numberOfTrailingZeros(left), server));
         });
         all.sort(Comparator.comparingInt(Shard::number).thenComparing(Shard::toString));
         if (run.flags().text("shardId").isEmpty()) {
@@ -73,14 +75,23 @@ public final class EcShardUnmountCommand implements ShellCommand {
             return;
         }
         List<Shard> chosen = chosen(run, all);
-        long left = all.stream().filter(shard -> !chosen.contains(shard)).mapToInt(Shard::number).distinct().count();
+        long left = all.stream()
+                .filter(shard -> !chosen.contains(shard))
+                .mapToInt(Shard::number)
+                .distinct()
+                .count();
         if (left < volume.ratio().data()) {
-            throw new CommandException(volume + " would be left with " + left + " shards, but " + volume.ratio().data() + " are required to read it; use ec.decode to convert it to a regular volume");
+            throw new CommandException(volume + " would be left with " + left + " shards, but "
+                    + volume.ratio().data()
+                    + " are required to read it; use ec.decode to convert it to a regular volume");
         }
         boolean apply = EcCommands.applies(run);
         for (Shard shard : chosen) {
             if (apply) unmount(run, volume, shard);
-            run.out().println((apply ? "unmounted " : "would unmount ") + shard + (run.flags().isOn("delete") ? " (including its file)" : ""));
+            run.out()
+                    .println((apply ? "unmounted " : "would unmount ")
+                            + shard
+                            + (run.flags().isOn("delete") ? " (including its file)" : ""));
         }
         if (!apply) run.out().println("dry run: no changes made; use -apply to execute the plan");
     }
@@ -90,8 +101,11 @@ public final class EcShardUnmountCommand implements ShellCommand {
         for (String text : run.flags().text("shardId").split(",")) {
             String requested = text.strip();
             List<Shard> found = all.stream()
-                    .filter(shard -> requested.equals(String.valueOf(shard.number)) || requested.equals(shard.toString())).toList();
-            if (found.size() > 1) throw new CommandException("shard " + requested + " is on multiple servers; choose one of " + found);
+                    .filter(shard ->
+                            requested.equals(String.valueOf(shard.number)) || requested.equals(shard.toString()))
+                    .toList();
+            if (found.size() > 1)
+                throw new CommandException("shard " + requested + " is on multiple servers; choose one of " + found);
             if (found.isEmpty() && !run.flags().isOn("ignoreInvalid")) {
                 throw new CommandException("shard " + requested + " not found; available shards: " + all);
             }
@@ -104,13 +118,26 @@ public final class EcShardUnmountCommand implements ShellCommand {
         if (!run.holdsLock()) throw new CommandException(run.lockLost());
         VolumeServers servers = new VolumeServers(run.session().channels());
         VolumeEcShardsUnmountRequest unmount = VolumeEcShardsUnmountRequest.newBuilder()
-                .setVolumeId(volume.id().bits()).addShardIds(shard.number).build();
+                .setVolumeId(volume.id().bits())
+                .addShardIds(shard.number)
+                .build();
         VolumeEcShardsDeleteRequest delete = VolumeEcShardsDeleteRequest.newBuilder()
-                .setVolumeId(volume.id().bits()).setCollection(volume.collection().text()).addShardIds(shard.number).build();
+                .setVolumeId(volume.id().bits())
+                .setCollection(volume.collection().text())
+                .addShardIds(shard.number)
+                .build();
         try {
-            servers.invoke("unmount shard " + shard, shard.server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeEcShardsUnmount(unmount));
+            servers.invoke(
+                    "unmount shard " + shard,
+                    shard.server,
+                    VolumeServers.SHORT_TIMEOUT,
+                    stub -> stub.volumeEcShardsUnmount(unmount));
             if (run.flags().isOn("delete")) {
-                servers.invoke("delete shard " + shard, shard.server, VolumeServers.SHORT_TIMEOUT, stub -> stub.volumeEcShardsDelete(delete));
+                servers.invoke(
+                        "delete shard " + shard,
+                        shard.server,
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.volumeEcShardsDelete(delete));
             }
         } catch (StepFailedException failed) {
             throw new CommandException(String.valueOf(failed.getMessage()));

@@ -19,6 +19,7 @@ import java.util.zip.CRC32C;
 public record Event(Instant time, String who, String from, String what, String result) {
     /** The result of a successful change. */
     public static final String DONE = "done";
+
     public static final EntryPath DIRECTORY = EntryPath.parse("/topics/.system/kelp/events");
     private static final int FILE_MODE = 0600;
 
@@ -29,7 +30,10 @@ public record Event(Instant time, String who, String from, String what, String r
 
     /** Returns the event as a JSON object. */
     public String json() {
-        return JsonObject.of(json -> json.put("time", time.toString()).put("who", who).put("from", from).put("what", what)
+        return JsonObject.of(json -> json.put("time", time.toString())
+                .put("who", who)
+                .put("from", from)
+                .put("what", what)
                 .put("result", result));
     }
 
@@ -39,8 +43,15 @@ public record Event(Instant time, String who, String from, String what, String r
         CRC32C sum = new CRC32C();
         sum.update(text.toByteArray());
         long now = time.getEpochSecond();
-        return Entry.newBuilder().setName(String.format("%s-%08x", nameAt(time), sum.getValue())).setContent(text).setAttributes(
-                FuseAttributes.newBuilder().setFileMode(FILE_MODE).setMtime(now).setCrtime(now).setFileSize(text.size())).build();
+        return Entry.newBuilder()
+                .setName(String.format("%s-%08x", nameAt(time), sum.getValue()))
+                .setContent(text)
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(FILE_MODE)
+                        .setMtime(now)
+                        .setCrtime(now)
+                        .setFileSize(text.size()))
+                .build();
     }
 
     /**

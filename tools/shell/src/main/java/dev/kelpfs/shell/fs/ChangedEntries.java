@@ -22,7 +22,12 @@ public final class ChangedEntries {
         long until = filer.latestChangeNanos();
         if (until <= sinceNanos) return;
         SubscribeMetadataRequest request = SubscribeMetadataRequest.newBuilder()
-                .setClientName("shell").setClientId((int) sinceNanos).setPathPrefix("/").setSinceNs(sinceNanos).setUntilNs(until).build();
+                .setClientName("shell")
+                .setClientId((int) sinceNanos)
+                .setPathPrefix("/")
+                .setSinceNs(sinceNanos)
+                .setUntilNs(until)
+                .build();
         try (ChangeStream changes = filer.follow(request)) {
             for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
                 EventNotification event = next.get().getEventNotification();

@@ -37,7 +37,9 @@ public final class ChunkCheck {
         Optional<FileId> id = ChunkIds.of(chunk);
         if (id.isEmpty()) return Optional.of("invalid file id \"" + chunk.getFileId() + "\"");
         List<ServerAddress> servers = holders(id.get().volume());
-        if (servers.isEmpty()) return Optional.of("chunk " + id.get() + ": no server has volume " + id.get().volume());
+        if (servers.isEmpty())
+            return Optional.of(
+                    "chunk " + id.get() + ": no server has volume " + id.get().volume());
         for (ServerAddress server : servers) {
             Optional<String> problem = problem(id.get(), server);
             if (problem.isPresent()) return problem;
@@ -46,17 +48,26 @@ public final class ChunkCheck {
     }
 
     private Optional<String> problem(FileId id, ServerAddress server) throws ServerCallException {
-        VolumeNeedleStatusRequest request =
-                VolumeNeedleStatusRequest.newBuilder().setVolumeId(id.volume().bits()).setNeedleId(id.key().bits()).build();
+        VolumeNeedleStatusRequest request = VolumeNeedleStatusRequest.newBuilder()
+                .setVolumeId(id.volume().bits())
+                .setNeedleId(id.key().bits())
+                .build();
         try {
-            VolumeNeedleStatusResponse status = session.volumeServers().send(
-                    "status request for chunk " + id, server, MasterRpc.SHORT, stub -> stub.volumeNeedleStatus(request));
+            VolumeNeedleStatusResponse status = session.volumeServers()
+                    .send(
+                            "status request for chunk " + id,
+                            server,
+                            MasterRpc.SHORT,
+                            stub -> stub.volumeNeedleStatus(request));
             if (status.getCookie() == id.cookie().bits()) return Optional.empty();
-            return Optional.of("chunk " + id + " on " + server + " belongs to a different file: its cookie is " + Integer.toHexString(status.getCookie()));
+            return Optional.of("chunk " + id + " on " + server + " belongs to a different file: its cookie is "
+                    + Integer.toHexString(status.getCookie()));
         } catch (ServerCallException rejected) {
             String reason = String.valueOf(rejected.getMessage());
             // Erasure-coded volumes do not support needle status requests, so read the chunk instead.
-            return ErrorCode.of(rejected) == ErrorCode.VOLUME_NOT_FOUND && isReadable(id) ? Optional.empty() : Optional.of(reason);
+            return ErrorCode.of(rejected) == ErrorCode.VOLUME_NOT_FOUND && isReadable(id)
+                    ? Optional.empty()
+                    : Optional.of(reason);
         }
     }
 
@@ -71,10 +82,17 @@ public final class ChunkCheck {
     private List<ServerAddress> holders(VolumeId volume) throws ServerCallException {
         List<ServerAddress> cached = holders.get(volume);
         if (cached != null) return cached;
-        LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build();
-        List<ServerAddress> found = session.masters()
+        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
+                .addVolumeOrFileIds(volume.toString())
+                .build();
+        List<ServerAddress> found = session
+                .masters()
                 .callLeader("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))
-                .getVolumeIdLocationsList().stream().flatMap(entry -> entry.getLocationsList().stream()).map(ChunkCheck::address).toList();
+                .getVolumeIdLocationsList()
+                .stream()
+                .flatMap(entry -> entry.getLocationsList().stream())
+                .map(ChunkCheck::address)
+                .toList();
         holders.put(volume, found);
         return found;
     }

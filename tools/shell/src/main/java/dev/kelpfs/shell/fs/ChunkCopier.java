@@ -57,14 +57,18 @@ final class ChunkCopier {
     }
 
     private FileChunk copyManifest(FileChunk manifest, int depth) throws IOException {
-        if (depth == MAX_DEPTH) throw new IOException(path + " has chunk manifests nested more than " + MAX_DEPTH + " levels deep");
+        if (depth == MAX_DEPTH)
+            throw new IOException(path + " has chunk manifests nested more than " + MAX_DEPTH + " levels deep");
         List<FileChunk> listed = data.listedIn(manifest);
         List<FileChunk> now = copy(listed, depth + 1);
         long bytes = listed.stream().mapToLong(FileChunk::getSerializedSize).sum();
-        Optional<VolumeId> volume = target.apply(manifest.toBuilder().setSize(bytes).build());
+        Optional<VolumeId> volume =
+                target.apply(manifest.toBuilder().setSize(bytes).build());
         if (now.equals(listed)) return copy(manifest, volume);
         // A rewritten manifest follows its data even if it could stay, because its own volume may be read-only.
-        VolumeId destination = volume.isPresent() ? volume.get() : ChunkIds.of(stored.getLast()).orElseThrow().volume();
+        VolumeId destination = volume.isPresent()
+                ? volume.get()
+                : ChunkIds.of(stored.getLast()).orElseThrow().volume();
         return track(data.storeManifest(path, manifest, now, destination));
     }
 

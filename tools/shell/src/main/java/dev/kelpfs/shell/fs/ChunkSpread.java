@@ -21,17 +21,24 @@ final class ChunkSpread {
         owners.forEach(owner -> count.merge(owner, 1, Integer::sum));
         // The fullest servers keep the remainder.
         List<String> fullestFirst = servers.stream()
-                .sorted(Comparator.comparingInt((String server) -> -count.getOrDefault(server, 0)).thenComparing(server -> server))
+                .sorted(Comparator.comparingInt((String server) -> -count.getOrDefault(server, 0))
+                        .thenComparing(server -> server))
                 .toList();
         Map<String, Integer> slots = new HashMap<>();
         for (int i = 0; i < fullestFirst.size(); i++) {
-            slots.put(fullestFirst.get(i), owners.size() / servers.size() + (i < owners.size() % servers.size() ? 1 : 0));
+            slots.put(
+                    fullestFirst.get(i), owners.size() / servers.size() + (i < owners.size() % servers.size() ? 1 : 0));
         }
         List<String> assigned = new ArrayList<>();
         for (String owner : owners) assigned.add(takeSlot(slots, owner) ? owner : "");
         for (int i = 0; i < assigned.size(); i++) {
             if (!assigned.get(i).isEmpty()) continue;
-            assigned.set(i, fullestFirst.stream().filter(server -> takeSlot(slots, server)).findFirst().orElseThrow());
+            assigned.set(
+                    i,
+                    fullestFirst.stream()
+                            .filter(server -> takeSlot(slots, server))
+                            .findFirst()
+                            .orElseThrow());
         }
         return assigned;
     }

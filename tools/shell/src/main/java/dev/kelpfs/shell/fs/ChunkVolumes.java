@@ -53,7 +53,12 @@ final class ChunkVolumes {
         List<FileChunk> result = new ArrayList<>(chunks.size());
         for (FileChunk chunk : chunks) {
             Integer to = volumes.get(chunk.getFid().getVolumeId());
-            FileChunk now = to == null ? chunk : chunk.toBuilder().clearFileId().setFid(chunk.getFid().toBuilder().setVolumeId(to)).build();
+            FileChunk now = to == null
+                    ? chunk
+                    : chunk.toBuilder()
+                            .clearFileId()
+                            .setFid(chunk.getFid().toBuilder().setVolumeId(to))
+                            .build();
             if (to != null) renamed.add(now);
             result.add(chunk.getIsChunkManifest() ? renameListed(now, depth) : now);
         }
@@ -61,11 +66,13 @@ final class ChunkVolumes {
     }
 
     private FileChunk renameListed(FileChunk manifest, int depth) throws IOException {
-        if (depth == MAX_DEPTH) throw new IOException(path + " has chunk manifests nested more than " + MAX_DEPTH + " levels deep");
+        if (depth == MAX_DEPTH)
+            throw new IOException(path + " has chunk manifests nested more than " + MAX_DEPTH + " levels deep");
         List<FileChunk> listed = data.listedIn(manifest);
         List<FileChunk> now = rename(listed, depth + 1);
         if (!stores || now.equals(listed)) return manifest;
-        stored.add(data.storeManifest(path, manifest, now, new VolumeId(manifest.getFid().getVolumeId())));
+        stored.add(data.storeManifest(
+                path, manifest, now, new VolumeId(manifest.getFid().getVolumeId())));
         return stored.getLast();
     }
 }

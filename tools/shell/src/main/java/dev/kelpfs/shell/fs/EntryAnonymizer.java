@@ -20,6 +20,7 @@ final class EntryAnonymizer {
     private static final int LETTERS_AND_DIGITS = 36;
     /** Shorter names could collide. */
     private static final int MIN_CHARACTERS = 12;
+
     private static final int KEY_BYTES = 32;
 
     private final SecretKeySpec key;
@@ -36,14 +37,25 @@ final class EntryAnonymizer {
     }
 
     Entry anonymize(Entry entry) {
-        Entry.Builder anonymized = entry.toBuilder().clearContent().clearExtended().clearRemoteEntry().clearChunks();
+        Entry.Builder anonymized = entry.toBuilder()
+                .clearContent()
+                .clearExtended()
+                .clearRemoteEntry()
+                .clearChunks();
         for (FileChunk chunk : entry.getChunksList()) {
             FileChunk.Builder known = chunk.toBuilder().clearSseMetadata();
             if (!chunk.getCipherKey().isEmpty()) known.setCipherKey(ByteString.copyFrom(new byte[KEY_BYTES]));
             anonymized.addChunks(known);
         }
-        anonymized.getAttributesBuilder().clearSymlinkTarget().clearUserName().clearGroupName().clearMd5();
-        return entry.getIsDirectory() ? anonymized.build() : anonymized.setName(name(entry.getName())).build();
+        anonymized
+                .getAttributesBuilder()
+                .clearSymlinkTarget()
+                .clearUserName()
+                .clearGroupName()
+                .clearMd5();
+        return entry.getIsDirectory()
+                ? anonymized.build()
+                : anonymized.setName(name(entry.getName())).build();
     }
 
     private String name(String name) {

@@ -27,7 +27,8 @@ final class EntryChunks {
      * @return the number of chunks moved; empty if the file's data was modified concurrently, in which case nothing is
      *     changed
      */
-    static OptionalInt move(FilerClient filer, String directory, Entry entry, Function<FileChunk, Optional<VolumeId>> target)
+    static OptionalInt move(
+            FilerClient filer, String directory, Entry entry, Function<FileChunk, Optional<VolumeId>> target)
             throws IOException {
         ChunkCopier copier = new ChunkCopier(filer.data(), EntryWalk.join(directory, entry.getName()), target);
         List<FileChunk> chunks;
@@ -47,14 +48,19 @@ final class EntryChunks {
      * @param stored chunks stored for this update; deleted if the update is not applied
      * @return false if the file's data was modified concurrently, in which case nothing is changed
      */
-    static boolean replace(FilerClient filer, String directory, Entry entry, List<FileChunk> chunks, List<FileChunk> stored)
+    static boolean replace(
+            FilerClient filer, String directory, Entry entry, List<FileChunk> chunks, List<FileChunk> stored)
             throws IOException {
-        WriteCondition.Clause.Builder unchanged = WriteCondition.Clause.newBuilder().setKind(WriteCondition.Kind.IF_CHUNKS_EQUAL);
-        for (FileChunk chunk : entry.getChunksList()) ChunkIds.of(chunk).ifPresent(id -> unchanged.addFids(id.toString()));
+        WriteCondition.Clause.Builder unchanged =
+                WriteCondition.Clause.newBuilder().setKind(WriteCondition.Kind.IF_CHUNKS_EQUAL);
+        for (FileChunk chunk : entry.getChunksList())
+            ChunkIds.of(chunk).ifPresent(id -> unchanged.addFids(id.toString()));
         try {
-            filer.update(UpdateEntryRequest.newBuilder().setDirectory(directory)
+            filer.update(UpdateEntryRequest.newBuilder()
+                    .setDirectory(directory)
                     .setEntry(entry.toBuilder().clearChunks().addAllChunks(chunks))
-                    .setCondition(WriteCondition.newBuilder().addClauses(unchanged)).build());
+                    .setCondition(WriteCondition.newBuilder().addClauses(unchanged))
+                    .build());
             return true;
         } catch (FilerException rejected) {
             // After a lost response or a metadata store error, the entry may already reference the new chunks.

@@ -33,11 +33,13 @@ final class EntryLoader {
     private final boolean checksData;
     /** Guarded by {@code this}, as are all fields below. */
     private final List<String> failures = new ArrayList<>();
+
     private long failed;
     private final List<String> lost = new ArrayList<>();
     private long withoutData;
     private long directories;
     private long files;
+
     @GuardedBy("this")
     private Optional<FilerException> unreachable = Optional.empty();
 
@@ -63,11 +65,14 @@ final class EntryLoader {
      * @throws IOException if the file cannot be read or the filer is unreachable
      */
     void load(Path file, String prefix) throws CommandException, IOException {
-        try (ReferencedChunks used = usedData(); Progress progress = run.progress("creating", "entries");
+        try (ReferencedChunks used = usedData();
+                Progress progress = run.progress("creating", "entries");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             MetadataFile.read(file, progress, record -> {
                 if (!record.getDir().startsWith(prefix)) return;
-                Entry entry = record.getEntry().toBuilder().setName(record.getEntry().getName().replace('/', 'x')).build();
+                Entry entry = record.getEntry().toBuilder()
+                        .setName(record.getEntry().getName().replace('/', 'x'))
+                        .build();
                 int share = entry.getIsDirectory() ? concurrency : 1;
                 permits.acquireUninterruptibly(share);
                 threads.execute(() -> {
@@ -87,11 +92,15 @@ final class EntryLoader {
             throw new CommandException("the file contains no entries in directories starting with " + prefix);
         }
         if (withoutData > 0) {
-            run.err().println("metadata was loaded for " + withoutData + " files whose data is missing from the volume servers: " + String.join("; ", lost) + (withoutData > lost.size() ? "; and more" : ""));
+            run.err()
+                    .println("metadata was loaded for " + withoutData
+                            + " files whose data is missing from the volume servers: " + String.join("; ", lost)
+                            + (withoutData > lost.size() ? "; and more" : ""));
             if (failed == 0) throw new CommandException(withoutData + " files are unreadable");
         }
         if (failed > 0) {
-            throw new CommandException("failed to create " + failed + " entries: " + String.join("; ", failures) + (failed > failures.size() ? "; and more" : ""));
+            throw new CommandException("failed to create " + failed + " entries: " + String.join("; ", failures)
+                    + (failed > failures.size() ? "; and more" : ""));
         }
     }
 
@@ -104,13 +113,16 @@ final class EntryLoader {
     private void create(String directory, Entry entry, ReferencedChunks used) {
         try {
             if (used.isUsedByAnotherFile(directory, entry)) {
-                failed(EntryWalk.join(directory, entry.getName()) + " has been moved since it was saved; its data now belongs to another file");
+                failed(EntryWalk.join(directory, entry.getName())
+                        + " has been moved since it was saved; its data now belongs to another file");
             } else if (createOrReplace(directory, entry)) {
                 created(directory, entry);
                 Optional<String> problem = checksData ? data.problem(entry) : Optional.empty();
                 if (problem.isPresent()) lost(EntryWalk.join(directory, entry.getName()) + " (" + problem.get() + ")");
             } else {
-                failed(EntryWalk.join(directory, entry.getName()) + " has been modified since it was saved and was skipped;" + " delete it first to restore the saved version");
+                failed(EntryWalk.join(directory, entry.getName())
+                        + " has been modified since it was saved and was skipped;"
+                        + " delete it first to restore the saved version");
             }
         } catch (FilerException lost) {
             if (lost.reason() == FilerException.Reason.UNREACHABLE) unreachable(lost);
@@ -127,14 +139,17 @@ final class EntryLoader {
      *     delete its new data
      */
     private boolean createOrReplace(String directory, Entry entry) throws FilerException {
-        CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder().setDirectory(directory).setEntry(entry);
+        CreateEntryRequest.Builder request =
+                CreateEntryRequest.newBuilder().setDirectory(directory).setEntry(entry);
         try {
             filer.createComplete(request.setOExcl(true).build());
         } catch (FilerException rejected) {
             if (rejected.reason() != FilerException.Reason.ALREADY_EXISTS) throw rejected;
             long saved = entry.getAttributes().getMtime();
-            boolean isNewer = !entry.getIsDirectory() && filer.find(EntryWalk.join(directory, entry.getName()))
-                    .filter(existing -> existing.getAttributes().getMtime() > saved).isPresent();
+            boolean isNewer = !entry.getIsDirectory()
+                    && filer.find(EntryWalk.join(directory, entry.getName()))
+                            .filter(existing -> existing.getAttributes().getMtime() > saved)
+                            .isPresent();
             if (isNewer) return false;
             filer.createComplete(request.setOExcl(false).build());
         }

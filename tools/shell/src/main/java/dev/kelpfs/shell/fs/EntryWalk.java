@@ -16,7 +16,7 @@ public final class EntryWalk {
     private final Runnable watcher;
 
     public EntryWalk(FilerClient filer) {
-        this(filer, () -> { });
+        this(filer, () -> {});
     }
 
     /**

@@ -71,7 +71,8 @@ public final class FileVerification {
      *
      * @param filter selects the files to check
      */
-    public void below(String directory, Predicate<Entry> filter, Reporter reporter) throws IOException, ServerCallException {
+    public void below(String directory, Predicate<Entry> filter, Reporter reporter)
+            throws IOException, ServerCallException {
         check(visitor -> new EntryWalk(filer).below(directory, visitor), filter, reporter);
     }
 
@@ -89,7 +90,8 @@ public final class FileVerification {
     }
 
     private void check(List<Task> files, ExecutorService threads, Reporter reporter) throws IOException {
-        List<Future<Result>> results = files.stream().map(file -> threads.submit(() -> check(file))).toList();
+        List<Future<Result>> results =
+                files.stream().map(file -> threads.submit(() -> check(file))).toList();
         files.clear();
         for (Future<Result> result : results) {
             try {
@@ -108,7 +110,8 @@ public final class FileVerification {
         List<FileChunk> all = new ArrayList<>();
         Optional<String> problem = problem(file.entry, all);
         // The file may have been modified or deleted since it was listed.
-        if (problem.isPresent() && !filer.find(file.path()).map(Entry::getChunksList).equals(Optional.of(file.entry.getChunksList()))) {
+        if (problem.isPresent()
+                && !filer.find(file.path()).map(Entry::getChunksList).equals(Optional.of(file.entry.getChunksList()))) {
             problem = Optional.empty();
         }
         return new Result(file.path(), all.size(), problem.orElse(""));

@@ -26,7 +26,8 @@ public final class FsCdCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
         String path = run.arguments().isEmpty() ? "/" : Paths.one(run);
-        if (!Selection.isDirectory(run.session().filer().client(), path)) throw new CommandException(path + " is not a directory");
+        if (!Selection.isDirectory(run.session().filer().client(), path))
+            throw new CommandException(path + " is not a directory");
         run.session().filer().changeDirectory(path);
     }
 }

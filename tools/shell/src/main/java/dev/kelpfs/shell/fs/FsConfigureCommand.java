@@ -37,7 +37,10 @@ public final class FsConfigureCommand implements ShellCommand {
             Flag.unsigned("wormGracePeriod", 0, "seconds before a new file becomes immutable"),
             Flag.unsigned("wormRetentionTime", 0, "seconds that a file stays immutable; 0 means forever"),
             Flag.unsigned("maxFileNameLength", 0, "maximum file name length in bytes; 0 uses the default"),
-            Flag.unsigned("volumeGrowthCount", 0, "number of volumes to create at a time; must be a multiple of the replica count"),
+            Flag.unsigned(
+                    "volumeGrowthCount",
+                    0,
+                    "number of volumes to create at a time; must be a multiple of the replica count"),
             Flag.toggle("delete", false, "delete the rule"),
             Flag.toggle("apply", false, "save the changes")));
 
@@ -70,8 +73,10 @@ public final class FsConfigureCommand implements ShellCommand {
         run.rejectArguments();
         FilerClient filer = run.session().filer().client();
         String prefix = run.flags().text("locationPrefix");
-        boolean isChanging = run.flags().changed().stream().anyMatch(flag -> !flag.name().equals("locationPrefix"));
-        if (prefix.isEmpty() && isChanging) throw new CommandException("-locationPrefix is required to select the rule to change");
+        boolean isChanging =
+                run.flags().changed().stream().anyMatch(flag -> !flag.name().equals("locationPrefix"));
+        if (prefix.isEmpty() && isChanging)
+            throw new CommandException("-locationPrefix is required to select the rule to change");
         boolean isDeleting = run.flags().isOn("delete");
         PathRulesText.Change change = rules -> prefix.isEmpty() ? rules : changed(run, rules, prefix, isDeleting);
         boolean applies = run.flags().isOn("apply");
@@ -81,32 +86,47 @@ public final class FsConfigureCommand implements ShellCommand {
         if (!applies && !prefix.isEmpty()) run.err().println("dry run: no changes saved; use -apply to save them");
     }
 
-    private static FilerConf changed(CommandRun run, FilerConf rules, String prefix, boolean isDeleting) throws CommandException {
-        if (isDeleting && rules.getLocationsList().stream().noneMatch(rule -> rule.getLocationPrefix().equals(prefix))) {
-            throw new CommandException("no rule found for " + prefix + "; run fs.configure without flags to list the rules");
+    private static FilerConf changed(CommandRun run, FilerConf rules, String prefix, boolean isDeleting)
+            throws CommandException {
+        if (isDeleting
+                && rules.getLocationsList().stream()
+                        .noneMatch(rule -> rule.getLocationPrefix().equals(prefix))) {
+            throw new CommandException(
+                    "no rule found for " + prefix + "; run fs.configure without flags to list the rules");
         }
-        return PathRulesText.with(rules, prefix, isDeleting ? Optional.empty() : Optional.of(changed(run, rules, prefix)));
+        return PathRulesText.with(
+                rules, prefix, isDeleting ? Optional.empty() : Optional.of(changed(run, rules, prefix)));
     }
 
     /** Warns if the replication cannot be satisfied. The rule is saved anyway, since servers may be added later. */
     private static void warnOfPlacement(CommandRun run, String replication) throws ServerCallException {
         if (replication.isEmpty()) return;
-        ClusterView cluster = ClusterView.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of());
-        PlacementFit.shortfall(ReplicaPlacement.parse(replication), cluster.servers()).ifPresent(reason ->
-                run.err().println("warning: writes to this path will fail for now: " + reason + "; add volume servers or change -replication"));
+        ClusterView cluster =
+                ClusterView.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of());
+        PlacementFit.shortfall(ReplicaPlacement.parse(replication), cluster.servers())
+                .ifPresent(reason -> run.err()
+                        .println("warning: writes to this path will fail for now: " + reason
+                                + "; add volume servers or change -replication"));
     }
 
     private static PathConf changed(CommandRun run, FilerConf rules, String prefix) throws CommandException {
-        PathConf.Builder rule = rules.getLocationsList().stream().filter(each -> each.getLocationPrefix().equals(prefix)).findFirst()
-                .map(PathConf::toBuilder).orElse(PathConf.newBuilder().setLocationPrefix(prefix));
+        PathConf.Builder rule = rules.getLocationsList().stream()
+                .filter(each -> each.getLocationPrefix().equals(prefix))
+                .findFirst()
+                .map(PathConf::toBuilder)
+                .orElse(PathConf.newBuilder().setLocationPrefix(prefix));
         setTexts(run, rule);
         if (run.flags().isGiven("fsync")) rule.setFsync(run.flags().isOn("fsync"));
         if (run.flags().isGiven("readOnly")) rule.setReadOnly(run.flags().isOn("readOnly"));
         if (run.flags().isGiven("worm")) rule.setWorm(run.flags().isOn("worm"));
-        if (run.flags().isGiven("wormGracePeriod")) rule.setWormGracePeriodSeconds(run.flags().unsigned("wormGracePeriod"));
-        if (run.flags().isGiven("wormRetentionTime")) rule.setWormRetentionTimeSeconds(run.flags().unsigned("wormRetentionTime"));
-        if (run.flags().isGiven("maxFileNameLength")) rule.setMaxFileNameLength(Math.toIntExact(run.flags().unsigned("maxFileNameLength")));
-        if (run.flags().isGiven("volumeGrowthCount")) rule.setVolumeGrowthCount(Math.toIntExact(run.flags().unsigned("volumeGrowthCount")));
+        if (run.flags().isGiven("wormGracePeriod"))
+            rule.setWormGracePeriodSeconds(run.flags().unsigned("wormGracePeriod"));
+        if (run.flags().isGiven("wormRetentionTime"))
+            rule.setWormRetentionTimeSeconds(run.flags().unsigned("wormRetentionTime"));
+        if (run.flags().isGiven("maxFileNameLength"))
+            rule.setMaxFileNameLength(Math.toIntExact(run.flags().unsigned("maxFileNameLength")));
+        if (run.flags().isGiven("volumeGrowthCount"))
+            rule.setVolumeGrowthCount(Math.toIntExact(run.flags().unsigned("volumeGrowthCount")));
         return checked(rule.build());
     }
 
@@ -126,16 +146,22 @@ public final class FsConfigureCommand implements ShellCommand {
 
     private static PathConf checked(PathConf rule) throws CommandException {
         if (!rule.getLocationPrefix().startsWith("/")) {
-            throw new CommandException("-locationPrefix must start with a slash, got \"" + rule.getLocationPrefix() + "\"");
+            throw new CommandException(
+                    "-locationPrefix must start with a slash, got \"" + rule.getLocationPrefix() + "\"");
         }
-        if (rule.getLocationPrefix().startsWith("/buckets/") && !rule.getCollection().isEmpty()) {
-            throw new CommandException("-collection cannot be set under /buckets/, because each bucket has a dedicated collection");
+        if (rule.getLocationPrefix().startsWith("/buckets/")
+                && !rule.getCollection().isEmpty()) {
+            throw new CommandException(
+                    "-collection cannot be set under /buckets/, because each bucket has a dedicated collection");
         }
         try {
             Ttl.parse(rule.getTtl());
-            int replicas = rule.getReplication().isEmpty() ? 1 : ReplicaPlacement.parse(rule.getReplication()).replicaCount();
+            int replicas = rule.getReplication().isEmpty()
+                    ? 1
+                    : ReplicaPlacement.parse(rule.getReplication()).replicaCount();
             if (rule.getVolumeGrowthCount() % replicas != 0) {
-                throw new CommandException("-volumeGrowthCount must be a multiple of the replica count (" + replicas + "), got " + rule.getVolumeGrowthCount());
+                throw new CommandException("-volumeGrowthCount must be a multiple of the replica count (" + replicas
+                        + "), got " + rule.getVolumeGrowthCount());
             }
         } catch (IllegalArgumentException invalid) {
             throw new CommandException(String.valueOf(invalid.getMessage()));

@@ -34,7 +34,11 @@ public final class FsDistributeChunksCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("path", "", "path of the file"),
             Flag.unsigned("nodes", 0, "number of volume servers to use; 0 means all"),
-            Flag.text("mode", EVEN, EVEN + ": equal number of chunks per server; " + ROUND_ROBIN + ": consecutive chunks on consecutive servers"),
+            Flag.text(
+                    "mode",
+                    EVEN,
+                    EVEN + ": equal number of chunks per server; " + ROUND_ROBIN
+                            + ": consecutive chunks on consecutive servers"),
             Flag.toggle("apply", false, "move the chunks")));
 
     @Override
@@ -71,9 +75,11 @@ public final class FsDistributeChunksCommand implements ShellCommand {
             if (!chunk.getIsChunkManifest()) chunks.add(chunk);
         });
         chunks.sort(Comparator.comparingLong(FileChunk::getOffset));
-        if (chunks.size() < 2) throw new CommandException(path + " has " + chunks.size() + " chunks; nothing to distribute");
-        List<ReplicatedVolume> volumes =
-                ClusterView.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of()).volumes();
+        if (chunks.size() < 2)
+            throw new CommandException(path + " has " + chunks.size() + " chunks; nothing to distribute");
+        List<ReplicatedVolume> volumes = ClusterView.of(
+                        ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of())
+                .volumes();
         List<String> owners = new ArrayList<>();
         for (FileChunk chunk : chunks) owners.add(owner(volume(volumes, chunk)));
         List<ReplicatedVolume> targets = compatible(volumes, volume(volumes, chunks.getFirst()));
@@ -84,12 +90,18 @@ public final class FsDistributeChunksCommand implements ShellCommand {
         move(run, path, file, chunks, owners, planned, targets);
     }
 
-    private static List<String> planned(CommandRun run, List<String> owners, List<ReplicatedVolume> targets) throws CommandException {
-        List<String> servers = targets.stream().map(FsDistributeChunksCommand::owner).distinct().sorted().toList();
+    private static List<String> planned(CommandRun run, List<String> owners, List<ReplicatedVolume> targets)
+            throws CommandException {
+        List<String> servers = targets.stream()
+                .map(FsDistributeChunksCommand::owner)
+                .distinct()
+                .sorted()
+                .toList();
         long maxNodes = run.flags().unsigned("nodes");
         if (maxNodes > 0 && maxNodes < servers.size()) servers = servers.subList(0, (int) maxNodes);
         if (servers.size() < 2) {
-            throw new CommandException("at least two volume servers with compatible writable volumes are required, got " + servers);
+            throw new CommandException(
+                    "at least two volume servers with compatible writable volumes are required, got " + servers);
         }
         String mode = run.flags().text("mode");
         if (mode.equals(EVEN)) return ChunkSpread.even(owners, servers);
@@ -107,37 +119,54 @@ public final class FsDistributeChunksCommand implements ShellCommand {
     }
 
     private static void move(
-            CommandRun run, String path, Entry file, List<FileChunk> chunks, List<String> owners, List<String> planned,
-            List<ReplicatedVolume> targets) throws CommandException, ServerCallException, IOException {
+            CommandRun run,
+            String path,
+            Entry file,
+            List<FileChunk> chunks,
+            List<String> owners,
+            List<String> planned,
+            List<ReplicatedVolume> targets)
+            throws CommandException, ServerCallException, IOException {
         Map<FileChunk, VolumeId> moved = new HashMap<>();
         for (int i = 0; i < chunks.size(); i++) {
             String server = planned.get(i);
             if (server.equals(owners.get(i))) continue;
-            List<ReplicatedVolume> candidates = targets.stream().filter(volume -> owner(volume).equals(server)).toList();
+            List<ReplicatedVolume> candidates = targets.stream()
+                    .filter(volume -> owner(volume).equals(server))
+                    .toList();
             moved.put(chunks.get(i), candidates.get(i % candidates.size()).id());
         }
         FilerClient filer = run.session().filer().client();
-        int count = EntryChunks.move(filer, Selection.parent(path), file, chunk -> Optional.ofNullable(moved.get(chunk)))
+        int count = EntryChunks.move(
+                        filer, Selection.parent(path), file, chunk -> Optional.ofNullable(moved.get(chunk)))
                 .orElseThrow(() -> new CommandException(path + " was modified concurrently; run the command again"));
         run.out().println("moved " + count + " chunks");
     }
 
     private static ReplicatedVolume volume(List<ReplicatedVolume> volumes, FileChunk chunk) throws CommandException {
-        VolumeId id = ChunkIds.of(chunk).map(FileId::volume)
+        VolumeId id = ChunkIds.of(chunk)
+                .map(FileId::volume)
                 .orElseThrow(() -> new CommandException("invalid file id \"" + chunk.getFileId() + "\""));
-        return volumes.stream().filter(volume -> volume.id().equals(id)).findFirst()
+        return volumes.stream()
+                .filter(volume -> volume.id().equals(id))
+                .findFirst()
                 .orElseThrow(() -> new CommandException("no connected server has volume " + id));
     }
 
     private static List<ReplicatedVolume> compatible(List<ReplicatedVolume> volumes, ReplicatedVolume model) {
-        return volumes.stream().filter(volume -> volume.collection().equals(model.collection()) && volume.ttl().equals(model.ttl())
-                && volume.placement().equals(model.placement()) && volume.conflict().isEmpty()
-                && volume.replicas().stream().noneMatch(replica -> replica.readOnly() || replica.tiered())).toList();
+        return volumes.stream()
+                .filter(volume -> volume.collection().equals(model.collection())
+                        && volume.ttl().equals(model.ttl())
+                        && volume.placement().equals(model.placement())
+                        && volume.conflict().isEmpty()
+                        && volume.replicas().stream().noneMatch(replica -> replica.readOnly() || replica.tiered()))
+                .toList();
     }
 
     /** Returns the server that a volume is attributed to; with several replicas, the volume id picks one. */
     private static String owner(ReplicatedVolume volume) {
-        List<String> servers = volume.servers().stream().map(StorageServer::id).sorted().toList();
+        List<String> servers =
+                volume.servers().stream().map(StorageServer::id).sorted().toList();
         return servers.get((int) (volume.id().value() % servers.size()));
     }
 }

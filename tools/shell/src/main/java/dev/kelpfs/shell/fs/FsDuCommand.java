@@ -14,8 +14,7 @@ import java.util.Locale;
 
 /** The {@code fs.du} command. */
 public final class FsDuCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            CommandRun.FORMAT));
+    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORMAT));
 
     @Override
     public String name() {
@@ -51,15 +50,20 @@ public final class FsDuCommand implements ShellCommand {
         }
     }
 
-    private static void print(CommandRun run, boolean json, String path, Selection selection, EntryWalk walk) throws IOException {
+    private static void print(CommandRun run, boolean json, String path, Selection selection, EntryWalk walk)
+            throws IOException {
         if (selection.prefix().isEmpty()) {
             print(run, json, Usage.below(walk, path));
             return;
         }
         walk.children(selection.directory(), selection.prefix(), (directory, entry) -> {
             String each = EntryWalk.join(directory, entry.getName());
-            print(run, json, entry.getIsDirectory()
-                    ? Usage.below(walk, each) : new Usage(each, entry.getChunksCount(), EntryContent.size(entry)));
+            print(
+                    run,
+                    json,
+                    entry.getIsDirectory()
+                            ? Usage.below(walk, each)
+                            : new Usage(each, entry.getChunksCount(), EntryContent.size(entry)));
         });
     }
 

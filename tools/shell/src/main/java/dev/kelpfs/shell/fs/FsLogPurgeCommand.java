@@ -51,9 +51,11 @@ public final class FsLogPurgeCommand implements ShellCommand {
         run.rejectArguments();
         long days = run.flags().unsigned("daysAgo");
         if (days < 0 || days > MAX_DAYS) {
-            throw new CommandException("-daysAgo must be between 0 and " + MAX_DAYS + ", got " + Long.toUnsignedString(days));
+            throw new CommandException(
+                    "-daysAgo must be between 0 and " + MAX_DAYS + ", got " + Long.toUnsignedString(days));
         }
-        long since = run.session().clock().instant().minus(Duration.ofDays(days)).getEpochSecond();
+        long since =
+                run.session().clock().instant().minus(Duration.ofDays(days)).getEpochSecond();
         FilerClient filer = run.session().filer().client();
         List<String> old = new ArrayList<>();
         new EntryWalk(filer).children(LOG, "", (directory, day) -> {
@@ -61,7 +63,11 @@ public final class FsLogPurgeCommand implements ShellCommand {
         });
         for (String day : old) {
             filer.delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(LOG).setName(day).setIsRecursive(true).setIsDeleteData(true).build());
+                    .setDirectory(LOG)
+                    .setName(day)
+                    .setIsRecursive(true)
+                    .setIsDeleteData(true)
+                    .build());
             if (run.flags().isOn("v")) run.out().println("deleted " + EntryWalk.join(LOG, day));
         }
         run.out().println("deleted " + old.size() + " days of change logs");

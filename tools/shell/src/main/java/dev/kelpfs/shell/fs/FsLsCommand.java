@@ -64,14 +64,31 @@ public final class FsLsCommand implements ShellCommand {
     }
 
     /** One entry in the listing. JSON output has one object per line. */
-    record Row(String path, boolean isDirectory, String mode, int chunks, String owner, String group, long bytes, String modified) {
+    record Row(
+            String path,
+            boolean isDirectory,
+            String mode,
+            int chunks,
+            String owner,
+            String group,
+            long bytes,
+            String modified) {
         static Row of(String directory, Entry entry) {
             FuseAttributes attributes = entry.getAttributes();
-            String owner = attributes.getUserName().isEmpty() ? Integer.toString(attributes.getUid()) : attributes.getUserName();
-            String group = attributes.getGroupNameCount() == 0 ? Integer.toString(attributes.getGid()) : attributes.getGroupName(0);
+            String owner = attributes.getUserName().isEmpty()
+                    ? Integer.toString(attributes.getUid())
+                    : attributes.getUserName();
+            String group = attributes.getGroupNameCount() == 0
+                    ? Integer.toString(attributes.getGid())
+                    : attributes.getGroupName(0);
             return new Row(
-                    EntryWalk.join(directory, entry.getName()), entry.getIsDirectory(), EntryMode.text(attributes.getFileMode()),
-                    entry.getChunksCount(), owner, group, EntryContent.size(entry),
+                    EntryWalk.join(directory, entry.getName()),
+                    entry.getIsDirectory(),
+                    EntryMode.text(attributes.getFileMode()),
+                    entry.getChunksCount(),
+                    owner,
+                    group,
+                    EntryContent.size(entry),
                     Instant.ofEpochSecond(attributes.getMtime()).toString());
         }
 

@@ -29,7 +29,10 @@ public final class FsMergeVolumesCommand implements ShellCommand {
             Flag.text("dir", "/", "process only files under this directory"),
             Flag.text("fromVolumeId", "", "source volume to drain; defaults to all underused volumes"),
             Flag.text("toVolumeId", "", "comma-separated target volume ids"),
-            Flag.text("collection", "*", "merge only volumes in this collection; use _default for the unnamed collection"),
+            Flag.text(
+                    "collection",
+                    "*",
+                    "merge only volumes in this collection; use _default for the unnamed collection"),
             Flag.toggle("apply", false, "move the data")));
 
     @Override
@@ -63,7 +66,9 @@ public final class FsMergeVolumesCommand implements ShellCommand {
         List<String> plan = merge.describe();
         plan.forEach(run.out()::println);
         if (plan.isEmpty() && !run.flags().text("fromVolumeId").isEmpty()) {
-            throw new CommandException("cannot merge these volumes: they must have the same collection, replication, TTL and disk" + " type, and enough free space");
+            throw new CommandException(
+                    "cannot merge these volumes: they must have the same collection, replication, TTL and disk"
+                            + " type, and enough free space");
         }
         if (plan.isEmpty()) run.out().println("no volumes can be merged");
         else if (!run.flags().isOn("apply")) run.out().println("dry run: no data moved; use -apply to move it");
@@ -71,15 +76,20 @@ public final class FsMergeVolumesCommand implements ShellCommand {
         run.requireLock();
         FilerClient filer = run.session().filer().client();
         String root = Paths.resolve(run, run.flags().text("dir"));
-        if (!root.equals("/") && filer.find(root).isEmpty()) throw new CommandException("directory " + root + " not found");
+        if (!root.equals("/") && filer.find(root).isEmpty())
+            throw new CommandException("directory " + root + " not found");
         long[] moved = new long[1];
         List<String> skipped = new ArrayList<>();
         EntryWalk.Visitor mover = (directory, entry) -> {
             if (!run.holdsLock()) throw new IOException(run.lockLost());
             String path = EntryWalk.join(directory, entry.getName());
-            if (!entry.getHardLinkId().isEmpty() && hasDataIn(filer, entry, merge)) skipped.add(path + ": file has hard links");
-            else move(filer, directory, entry, merge).ifPresentOrElse(
-                    count -> moved[0] += count, () -> skipped.add(path + ": modified concurrently; run the command again"));
+            if (!entry.getHardLinkId().isEmpty() && hasDataIn(filer, entry, merge))
+                skipped.add(path + ": file has hard links");
+            else
+                move(filer, directory, entry, merge)
+                        .ifPresentOrElse(
+                                count -> moved[0] += count,
+                                () -> skipped.add(path + ": modified concurrently; run the command again"));
         };
         try (Progress progress = run.progress("scanning", "entries")) {
             new EntryWalk(filer, progress).below(root, mover);
@@ -90,32 +100,51 @@ public final class FsMergeVolumesCommand implements ShellCommand {
 
     private static boolean hasDataIn(FilerClient filer, Entry entry, VolumeMerge merge) throws IOException {
         boolean[] found = new boolean[1];
-        filer.data().visitChunks(entry, chunk -> found[0] |= ChunkIds.of(chunk).map(FileId::volume).filter(merge::drains).isPresent());
+        filer.data()
+                .visitChunks(
+                        entry,
+                        chunk -> found[0] |= ChunkIds.of(chunk)
+                                .map(FileId::volume)
+                                .filter(merge::drains)
+                                .isPresent());
         return found[0];
     }
 
-    private static OptionalInt move(FilerClient filer, String directory, Entry entry, VolumeMerge merge) throws IOException {
-        return EntryChunks.move(filer, directory, entry, chunk -> ChunkIds.of(chunk).map(FileId::volume)
-                .flatMap(source -> merge.reserve(source, chunk.getSize())).map(ReplicatedVolume::id));
+    private static OptionalInt move(FilerClient filer, String directory, Entry entry, VolumeMerge merge)
+            throws IOException {
+        return EntryChunks.move(
+                filer,
+                directory,
+                entry,
+                chunk -> ChunkIds.of(chunk)
+                        .map(FileId::volume)
+                        .flatMap(source -> merge.reserve(source, chunk.getSize()))
+                        .map(ReplicatedVolume::id));
     }
 
     private static VolumeMerge plan(CommandRun run) throws CommandException, ServerCallException {
         VolumeListResponse response = ClusterTopology.response(run.session().masters());
         long limit = response.getVolumeSizeLimitMb() << 20;
-        List<ReplicatedVolume> all = ClusterView.of(response.getTopologyInfo(), Set.of()).volumes();
+        List<ReplicatedVolume> all =
+                ClusterView.of(response.getTopologyInfo(), Set.of()).volumes();
         String collection = run.flags().text("collection");
         if (!collection.equals("*")) {
-            KnownCollections.requireMatch(run, collection, name -> name.equals(collection.equals("_default") ? "" : collection));
+            KnownCollections.requireMatch(
+                    run, collection, name -> name.equals(collection.equals("_default") ? "" : collection));
         }
-        List<ReplicatedVolume> selected = all.stream().filter(volume -> collection.equals("*")
-                || volume.collection().text().equals(collection.equals("_default") ? "" : collection)).toList();
+        List<ReplicatedVolume> selected = all.stream()
+                .filter(volume -> collection.equals("*")
+                        || volume.collection().text().equals(collection.equals("_default") ? "" : collection))
+                .toList();
         String from = run.flags().text("fromVolumeId");
         String to = run.flags().text("toVolumeId");
         if (from.isEmpty() && !to.isEmpty()) throw new CommandException("-toVolumeId requires -fromVolumeId");
         if (from.isEmpty()) return VolumeMerge.underused(selected, limit);
         ReplicatedVolume source = volume(selected, from);
         List<ReplicatedVolume> targets = new ArrayList<>();
-        if (to.isEmpty()) targets.addAll(selected.stream().filter(volume -> !volume.equals(source)).toList());
+        if (to.isEmpty())
+            targets.addAll(
+                    selected.stream().filter(volume -> !volume.equals(source)).toList());
         else for (String id : to.split(",")) targets.add(volume(selected, id));
         return VolumeMerge.exactly(source, targets, limit);
     }
@@ -123,7 +152,9 @@ public final class FsMergeVolumesCommand implements ShellCommand {
     private static ReplicatedVolume volume(List<ReplicatedVolume> all, String text) throws CommandException {
         try {
             VolumeId id = VolumeId.parse(text.strip());
-            return all.stream().filter(volume -> volume.id().equals(id)).findFirst()
+            return all.stream()
+                    .filter(volume -> volume.id().equals(id))
+                    .findFirst()
                     .orElseThrow(() -> new CommandException("volume " + id + " not found"));
         } catch (IllegalArgumentException invalid) {
             throw new CommandException(String.valueOf(invalid.getMessage()));

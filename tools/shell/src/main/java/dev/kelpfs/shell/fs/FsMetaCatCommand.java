@@ -37,6 +37,8 @@ public final class FsMetaCatCommand implements ShellCommand {
         try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             entry.writeTo(out);
         }
-        run.out().println("chunks " + entry.getChunksCount() + " meta size: " + entry.getSerializedSize() + " gzip:" + compressed.size());
+        run.out()
+                .println("chunks " + entry.getChunksCount() + " meta size: " + entry.getSerializedSize() + " gzip:"
+                        + compressed.size());
     }
 }

@@ -76,7 +76,8 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
             ChunkVolumes ids = new ChunkVolumes(filer.data(), path, volumes, false);
             Optional<String> unreadable = problemOf(() -> ids.rename(entry.getChunksList()));
             if (unreadable.isEmpty() && ids.renamed().isEmpty()) return;
-            Optional<String> problem = unreadable.isPresent() || run.flags().isOn("force") ? unreadable : missing(check, ids.renamed());
+            Optional<String> problem =
+                    unreadable.isPresent() || run.flags().isOn("force") ? unreadable : missing(check, ids.renamed());
             if (problem.isPresent()) {
                 counts.skipped.add(path + ": " + problem.get());
                 return;
@@ -91,7 +92,9 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
         try (Progress progress = run.progress("scanning", "entries")) {
             new EntryWalk(filer, progress).below(root, change);
         }
-        run.out().println(counts.changed + (isApplied ? " files updated" : " files would be updated; use -apply to update them"));
+        run.out()
+                .println(counts.changed
+                        + (isApplied ? " files updated" : " files would be updated; use -apply to update them"));
         if (!counts.skipped.isEmpty()) throw new CommandException("skipped: " + String.join("; ", counts.skipped));
     }
 
@@ -114,7 +117,8 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
      *
      * @return false if it was modified concurrently
      */
-    private static boolean apply(FilerClient filer, String directory, Entry entry, Map<Integer, Integer> volumes) throws IOException {
+    private static boolean apply(FilerClient filer, String directory, Entry entry, Map<Integer, Integer> volumes)
+            throws IOException {
         ChunkVolumes ids = new ChunkVolumes(filer.data(), EntryWalk.join(directory, entry.getName()), volumes, true);
         List<FileChunk> renamed;
         try {
@@ -143,15 +147,20 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
         String from = run.flags().text("fromVolumeId");
         String to = run.flags().text("toVolumeId");
         boolean isPair = !from.isEmpty() && !to.isEmpty();
-        if (file.isEmpty() != isPair) throw new CommandException("specify either -mapping, or both -fromVolumeId and -toVolumeId");
-        List<String> lines = isPair ? List.of(from + " => " + to) : Files.readAllLines(LocalPath.of(file), StandardCharsets.UTF_8);
+        if (file.isEmpty() != isPair)
+            throw new CommandException("specify either -mapping, or both -fromVolumeId and -toVolumeId");
+        List<String> lines =
+                isPair ? List.of(from + " => " + to) : Files.readAllLines(LocalPath.of(file), StandardCharsets.UTF_8);
         Map<Integer, Integer> volumes = new HashMap<>();
         for (String line : lines) {
             if (line.isBlank()) continue;
             String[] ids = line.split("=>", -1);
             try {
-                if (ids.length != 2) throw new IllegalArgumentException("expected a line such as 1 => 2, got \"" + line + "\"");
-                volumes.put(VolumeId.parse(ids[0].strip()).bits(), VolumeId.parse(ids[1].strip()).bits());
+                if (ids.length != 2)
+                    throw new IllegalArgumentException("expected a line such as 1 => 2, got \"" + line + "\"");
+                volumes.put(
+                        VolumeId.parse(ids[0].strip()).bits(),
+                        VolumeId.parse(ids[1].strip()).bits());
             } catch (IllegalArgumentException invalid) {
                 throw new CommandException(String.valueOf(invalid.getMessage()));
             }

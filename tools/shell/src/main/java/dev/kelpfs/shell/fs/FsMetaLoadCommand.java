@@ -51,6 +51,7 @@ public final class FsMetaLoadCommand implements ShellCommand {
         if (concurrency < 1 || concurrency > MAX_CONCURRENT) {
             throw new CommandException("-concurrency must be between 1 and " + MAX_CONCURRENT + ", got " + concurrency);
         }
-        new EntryLoader(run, (int) concurrency).load(LocalPath.of(run.arguments().getFirst()), run.flags().text("dirPrefix"));
+        new EntryLoader(run, (int) concurrency)
+                .load(LocalPath.of(run.arguments().getFirst()), run.flags().text("dirPrefix"));
     }
 }

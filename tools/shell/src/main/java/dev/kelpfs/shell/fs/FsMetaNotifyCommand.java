@@ -53,10 +53,13 @@ public final class FsMetaNotifyCommand implements ShellCommand {
             }
             run.out().println("total " + sent.directories() + " directories, " + sent.files() + " files");
             if (sent.outage().isPresent()) {
-                throw new CommandException("the remaining events were not sent: " + sent.outage().get().getMessage());
+                throw new CommandException("the remaining events were not sent: "
+                        + sent.outage().get().getMessage());
             }
             if (sent.rejections() > 0) {
-                throw new CommandException(sent.rejections() + " events were rejected: " + String.join("; ", sent.rejected()) + (sent.rejections() > sent.rejected().size() ? "; and more" : ""));
+                throw new CommandException(
+                        sent.rejections() + " events were rejected: " + String.join("; ", sent.rejected())
+                                + (sent.rejections() > sent.rejected().size() ? "; and more" : ""));
             }
         } finally {
             queues.forEach(NotificationQueue::close);
@@ -65,9 +68,12 @@ public final class FsMetaNotifyCommand implements ShellCommand {
 
     private static List<NotificationQueue> queues(CommandRun run) throws CommandException {
         try {
-            List<NotificationQueue> queues = NotificationSettings.open(run.session().notifications().get());
+            List<NotificationQueue> queues =
+                    NotificationSettings.open(run.session().notifications().get());
             if (!queues.isEmpty()) return queues;
-            throw new CommandException("no queue is enabled; copy the filer's notification.toml to a configuration directory on this" + " host (see weed scaffold -config=notification)");
+            throw new CommandException(
+                    "no queue is enabled; copy the filer's notification.toml to a configuration directory on this"
+                            + " host (see weed scaffold -config=notification)");
         } catch (ConfigurationException invalid) {
             throw new CommandException(String.valueOf(invalid.getMessage()));
         }

@@ -20,14 +20,23 @@ import java.util.List;
 /** The {@code fs.meta.save} command. */
 public final class FsMetaSaveCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("o", "", "output file, compressed if it ends in .gz; defaults to a name based on the filer address and" + " time"),
+            Flag.text(
+                    "o",
+                    "",
+                    "output file, compressed if it ends in .gz; defaults to a name based on the filer address and"
+                            + " time"),
             Flag.toggle("v", false, "print each path"),
             Flag.toggle("chunks", true, "include chunk ids")
                     .unneeded("chunk ids are always saved, because files are unreadable without them"),
-            Flag.toggle("obfuscate", false, "obfuscate file names and omit contents, so the file can be shared for debugging")));
+            Flag.toggle(
+                    "obfuscate",
+                    false,
+                    "obfuscate file names and omit contents, so the file can be shared for debugging")));
     /** Where SeaweedFS filers keep their change log. It holds no user files, so it is not saved. */
     private static final String SYSTEM_LOG = "/topics/.system/log";
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
     @Override
     public String name() {
@@ -59,8 +68,11 @@ public final class FsMetaSaveCommand implements ShellCommand {
         FilerClient filer = current.client();
         String path = Paths.oneOrCurrent(run);
         String given = run.flags().text("o");
-        Path file = LocalPath.of(given.isEmpty()
-                ? current.address().http() + "-" + TIME.format(run.session().clock().instant()) + ".meta.gz" : given);
+        Path file = LocalPath.of(
+                given.isEmpty()
+                        ? current.address().http() + "-"
+                                + TIME.format(run.session().clock().instant()) + ".meta.gz"
+                        : given);
         long[] count = new long[2];
         try (Progress progress = run.progress("saving", "entries")) {
             save(run, filer, path, file, count, progress);
@@ -81,12 +93,17 @@ public final class FsMetaSaveCommand implements ShellCommand {
         MetadataFile.write(file, sink -> {
             EntryWalk.Visitor save = (directory, entry) -> {
                 if (directory.equals(SYSTEM_LOG) || directory.startsWith(SYSTEM_LOG + "/")) return;
-                sink.accept(FullEntry.newBuilder().setDir(directory).setEntry(obfuscate ? anonymizer.anonymize(entry) : entry).build());
+                sink.accept(FullEntry.newBuilder()
+                        .setDir(directory)
+                        .setEntry(obfuscate ? anonymizer.anonymize(entry) : entry)
+                        .build());
                 count[entry.getIsDirectory() ? 0 : 1]++;
                 if (run.flags().isOn("v")) run.out().println(EntryWalk.join(directory, entry.getName()));
             };
             if (!path.equals("/")) {
-                save.visit(Selection.parent(path), filer.find(path).orElseThrow(() -> new IOException(path + " not found")));
+                save.visit(
+                        Selection.parent(path),
+                        filer.find(path).orElseThrow(() -> new IOException(path + " not found")));
             }
             if (Selection.isDirectory(filer, path)) new EntryWalk(filer, progress).below(path, save);
         });

@@ -43,10 +43,16 @@ public final class FsMkdirCommand implements ShellCommand {
             if (existing.isPresent()) throw new CommandException(path + " is a file");
             long now = run.session().clock().instant().getEpochSecond();
             FuseAttributes attributes = FuseAttributes.newBuilder()
-                    .setFileMode(EntryMode.DIRECTORY | 0777).setMtime(now).setCrtime(now).build();
+                    .setFileMode(EntryMode.DIRECTORY | 0777)
+                    .setMtime(now)
+                    .setCrtime(now)
+                    .build();
             filer.create(CreateEntryRequest.newBuilder()
                     .setDirectory(Selection.parent(path))
-                    .setEntry(Entry.newBuilder().setName(Selection.name(path)).setIsDirectory(true).setAttributes(attributes))
+                    .setEntry(Entry.newBuilder()
+                            .setName(Selection.name(path))
+                            .setIsDirectory(true)
+                            .setAttributes(attributes))
                     .build());
         }
     }
@@ -56,7 +62,8 @@ public final class FsMkdirCommand implements ShellCommand {
         for (String ancestor = Selection.parent(path); !ancestor.equals("/"); ancestor = Selection.parent(ancestor)) {
             Optional<Entry> entry = filer.find(ancestor);
             if (entry.isEmpty()) continue;
-            if (!entry.get().getIsDirectory()) throw new CommandException("cannot create " + path + ": " + ancestor + " is a file");
+            if (!entry.get().getIsDirectory())
+                throw new CommandException("cannot create " + path + ": " + ancestor + " is a file");
             return;
         }
     }

@@ -38,7 +38,8 @@ public final class FsMvCommand implements ShellCommand {
         try {
             filer.rename(from, to);
         } catch (FilerException rejected) {
-            if (rejected.reason() != FilerException.Reason.NOT_FOUND || filer.find(from).isPresent()) throw rejected;
+            if (rejected.reason() != FilerException.Reason.NOT_FOUND
+                    || filer.find(from).isPresent()) throw rejected;
             throw Paths.missing(filer, from);
         }
         run.out().println("move: " + from + " => " + to);

@@ -51,12 +51,18 @@ public final class FsRmCommand implements ShellCommand {
             try {
                 if (path.equals("/")) throw new CommandException("cannot delete the root directory");
                 Entry entry = Paths.entry(run, path);
-                if (entry.getIsDirectory() && !run.flags().isOn("r") && !filer.list(path, "", "", 1).isEmpty()) {
+                if (entry.getIsDirectory()
+                        && !run.flags().isOn("r")
+                        && !filer.list(path, "", "", 1).isEmpty()) {
                     throw new CommandException("directory " + path + " is not empty; use -r to delete it recursively");
                 }
                 filer.delete(DeleteEntryRequest.newBuilder()
-                        .setDirectory(Selection.parent(path)).setName(Selection.name(path)).setIsDeleteData(true)
-                        .setIsRecursive(run.flags().isOn("r")).setIgnoreRecursiveError(run.flags().isOn("f")).build());
+                        .setDirectory(Selection.parent(path))
+                        .setName(Selection.name(path))
+                        .setIsDeleteData(true)
+                        .setIsRecursive(run.flags().isOn("r"))
+                        .setIgnoreRecursiveError(run.flags().isOn("f"))
+                        .build());
             } catch (CommandException | IOException failed) {
                 failures.add(failed.getMessage());
             }

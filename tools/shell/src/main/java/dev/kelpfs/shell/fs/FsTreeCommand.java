@@ -52,7 +52,8 @@ public final class FsTreeCommand implements ShellCommand {
      * Draws the entries of one directory. The last entry has a different connector, so each is printed only after the
      * next has been read.
      */
-    private static void draw(EntryWalk walk, String directory, String indent, PrintStream out, Count count) throws IOException {
+    private static void draw(EntryWalk walk, String directory, String indent, PrintStream out, Count count)
+            throws IOException {
         Deque<Entry> pending = new ArrayDeque<>();
         walk.children(directory, "", (parent, entry) -> {
             if (!pending.isEmpty()) draw(walk, parent, pending.poll(), false, indent, out, count);

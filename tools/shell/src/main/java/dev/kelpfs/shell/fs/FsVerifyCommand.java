@@ -23,7 +23,10 @@ public final class FsVerifyCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.toggle("v", false, "also list healthy files"),
             Flag.duration("modifyTimeAgo", "0", "check only files modified within this duration; 0 checks all"),
-            Flag.toggle("metadataFromLog", false, "with -modifyTimeAgo: find files from the change log instead of scanning directories"),
+            Flag.toggle(
+                    "metadataFromLog",
+                    false,
+                    "with -modifyTimeAgo: find files from the change log instead of scanning directories"),
             CommandRun.FORMAT));
 
     @Override
@@ -56,10 +59,13 @@ public final class FsVerifyCommand implements ShellCommand {
         String path = Paths.oneOrCurrent(run);
         if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is not a directory");
         Duration age = run.flags().duration("modifyTimeAgo");
-        long since = age.isZero() ? Long.MIN_VALUE : run.session().clock().instant().minus(age).getEpochSecond();
+        long since = age.isZero()
+                ? Long.MIN_VALUE
+                : run.session().clock().instant().minus(age).getEpochSecond();
         boolean isFromLog = run.flags().isOn("metadataFromLog");
         if (isFromLog && age.isZero()) throw new CommandException("-metadataFromLog requires -modifyTimeAgo");
-        FileVerification.Source files = isFromLog ? visitor -> changed(filer, path, since, visitor)
+        FileVerification.Source files = isFromLog
+                ? visitor -> changed(filer, path, since, visitor)
                 : visitor -> new EntryWalk(filer).below(path, visitor);
         long[] count = new long[2];
         FileVerification.Reporter report = result -> {
@@ -67,21 +73,28 @@ public final class FsVerifyCommand implements ShellCommand {
             count[isComplete ? 0 : 1]++;
             if (isComplete && !run.flags().isOn("v")) return;
             if (json) run.json(result);
-            else if (isComplete) run.out().println("file: " + result.path() + " needles:" + result.chunks() + " verified");
+            else if (isComplete)
+                run.out().println("file: " + result.path() + " needles:" + result.chunks() + " verified");
             else run.out().println("file: " + result.path() + ": " + result.problem());
         };
         try (Progress progress = run.progress("checking", "chunks")) {
             // The total is unknown when only a subset of files is checked.
-            if (path.equals("/") && age.isZero()) progress.withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0);
-            new FileVerification(filer, new ChunkCheck(run.session())).check(
-                    files, entry -> isFromLog || entry.getAttributes().getMtime() >= since, report.countedBy(progress));
+            if (path.equals("/") && age.isZero())
+                progress.withTotal(
+                        ClusterTopology.fetch(run.session().masters()).files(), 0);
+            new FileVerification(filer, new ChunkCheck(run.session()))
+                    .check(
+                            files,
+                            entry -> isFromLog || entry.getAttributes().getMtime() >= since,
+                            report.countedBy(progress));
         }
         if (!json) run.out().println("verified " + count[0] + " files, error " + count[1] + " files");
         if (count[1] > 0) throw new CommandException(count[1] + " files have missing data");
     }
 
     /** Visits the current state of changed files. Skips superseded changes and deleted files. */
-    private static void changed(FilerClient filer, String path, long sinceSeconds, EntryWalk.Visitor visitor) throws IOException {
+    private static void changed(FilerClient filer, String path, long sinceSeconds, EntryWalk.Visitor visitor)
+            throws IOException {
         String below = path.equals("/") ? path : path + "/";
         ChangedEntries.visit(filer, TimeUnit.SECONDS.toNanos(sinceSeconds), (directory, entry) -> {
             if (!(directory + "/").startsWith(below)) return;

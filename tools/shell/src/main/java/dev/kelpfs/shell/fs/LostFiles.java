@@ -30,9 +30,12 @@ public final class LostFiles {
         Optional<Entry> file = filer.find(path);
         if (file.isEmpty() || !isLost(file.get())) return false;
         return filer.delete(DeleteEntryRequest.newBuilder()
-                .setDirectory(Selection.parent(path)).setName(Selection.name(path)).setIsDeleteData(true)
+                .setDirectory(Selection.parent(path))
+                .setName(Selection.name(path))
+                .setIsDeleteData(true)
                 // A newer file at this path has its own data.
-                .setIfNotModifiedAfter(file.get().getAttributes().getMtime()).build());
+                .setIfNotModifiedAfter(file.get().getAttributes().getMtime())
+                .build());
     }
 
     private boolean isLost(Entry file) throws IOException {

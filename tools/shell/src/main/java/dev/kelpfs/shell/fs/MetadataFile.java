@@ -70,13 +70,15 @@ public final class MetadataFile {
         try (DataInputStream in = new DataInputStream(decompressing(file, new BufferedInputStream(bytes)))) {
             for (int first = in.read(); first >= 0; first = in.read()) {
                 int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
-                if (length < 0 || length > MAX_BYTES) throw new IOException(file + " is not a metadata file: invalid record length " + length);
+                if (length < 0 || length > MAX_BYTES)
+                    throw new IOException(file + " is not a metadata file: invalid record length " + length);
                 sink.accept(FullEntry.parseFrom(in.readNBytes(length)));
             }
         } catch (EOFException truncated) {
             throw new IOException(file + " is truncated: it ends in the middle of a record", truncated);
         } catch (InvalidProtocolBufferException malformed) {
-            throw new IOException(file + " is not a metadata file, or is truncated: " + malformed.getMessage(), malformed);
+            throw new IOException(
+                    file + " is not a metadata file, or is truncated: " + malformed.getMessage(), malformed);
         }
     }
 

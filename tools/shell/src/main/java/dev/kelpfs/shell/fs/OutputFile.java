@@ -27,7 +27,8 @@ public final class OutputFile {
      * @throws IOException on failure, including if the name is a directory or a dangling link
      */
     public static void write(Path name, boolean isPrivate, Content content) throws IOException {
-        if (Files.isSymbolicLink(name) && !Files.exists(name)) throw new IOException(name + " is a dangling symbolic link");
+        if (Files.isSymbolicLink(name) && !Files.exists(name))
+            throw new IOException(name + " is a dangling symbolic link");
         if (Files.isDirectory(name)) throw new IOException(name + " is a directory; expected a file name");
         if (Files.exists(name) && !Files.isRegularFile(name)) {
             try (OutputStream out = Files.newOutputStream(name, StandardOpenOption.WRITE)) {
@@ -52,6 +53,8 @@ public final class OutputFile {
     private static FileAttribute<?>[] attributes(Path file, boolean isPrivate) {
         boolean hasModes = file.getFileSystem().supportedFileAttributeViews().contains("posix");
         if (!isPrivate || !hasModes) return new FileAttribute<?>[0];
-        return new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))};
+        return new FileAttribute<?>[] {
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+        };
     }
 }

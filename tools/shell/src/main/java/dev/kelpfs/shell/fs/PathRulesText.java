@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.shell.setting.SharedSettings;
 import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.shell.setting.SharedSettings;
 import dev.kelpfs.wire.filer.FilerConf;
 import dev.kelpfs.wire.filer.FilerConf.PathConf;
 import java.io.IOException;
@@ -78,7 +78,9 @@ public final class PathRulesText {
     /** Returns the rules with the rule for a prefix replaced or removed. */
     public static FilerConf with(FilerConf rules, String prefix, Optional<PathConf> changed) {
         FilerConf.Builder all = rules.toBuilder().clearLocations();
-        rules.getLocationsList().stream().filter(rule -> !rule.getLocationPrefix().equals(prefix)).forEach(all::addLocations);
+        rules.getLocationsList().stream()
+                .filter(rule -> !rule.getLocationPrefix().equals(prefix))
+                .forEach(all::addLocations);
         changed.ifPresent(all::addLocations);
         return all.build();
     }

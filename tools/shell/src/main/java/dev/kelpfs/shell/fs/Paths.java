@@ -16,13 +16,18 @@ final class Paths {
 
     /** Returns the single path argument, or the current directory if there is none. */
     static String oneOrCurrent(CommandRun run) throws CommandException {
-        if (run.arguments().size() > 1) throw new CommandException("expected one path, got " + String.join(" ", run.arguments()));
-        return run.arguments().isEmpty() ? run.session().filer().directory() : resolve(run, run.arguments().getFirst());
+        if (run.arguments().size() > 1)
+            throw new CommandException("expected one path, got " + String.join(" ", run.arguments()));
+        return run.arguments().isEmpty()
+                ? run.session().filer().directory()
+                : resolve(run, run.arguments().getFirst());
     }
 
     /** Returns the single path argument. */
     static String one(CommandRun run) throws CommandException {
-        if (run.arguments().size() != 1) throw new CommandException("expected one path, got " + run.arguments().size());
+        if (run.arguments().size() != 1)
+            throw new CommandException(
+                    "expected one path, got " + run.arguments().size());
         return resolve(run, run.arguments().getFirst());
     }
 
@@ -47,6 +52,9 @@ final class Paths {
      */
     static CommandException missing(FilerClient filer, String path) throws IOException {
         boolean hasVersions = filer.find(path + VERSIONS).isPresent();
-        return new CommandException(hasVersions ? path + " is a versioned object and can only be modified through S3" : path + " not found");
+        return new CommandException(
+                hasVersions
+                        ? path + " is a versioned object and can only be modified through S3"
+                        : path + " not found");
     }
 }

@@ -51,8 +51,10 @@ final class ReferencedChunks implements AutoCloseable {
     boolean isUsedByAnotherFile(String directory, Entry entry) throws FilerException {
         if (!entry.getHardLinkId().isEmpty()) return false;
         List<FileId> shared = ids(entry).filter(this::isUsed).toList();
-        return !shared.isEmpty() && filer.find(EntryWalk.join(directory, entry.getName()))
-                .filter(present -> ids(present).toList().containsAll(shared)).isEmpty();
+        return !shared.isEmpty()
+                && filer.find(EntryWalk.join(directory, entry.getName()))
+                        .filter(present -> ids(present).toList().containsAll(shared))
+                        .isEmpty();
     }
 
     private synchronized boolean isUsed(FileId id) {

@@ -29,15 +29,19 @@ final class VolumeMerge {
      */
     static VolumeMerge underused(List<ReplicatedVolume> volumes, long limitBytes) {
         VolumeMerge merge = new VolumeMerge();
-        List<ReplicatedVolume> fullestFirst = volumes.stream().filter(volume -> isWritable(volume) && hasFiles(volume))
-                .sorted(Comparator.comparingLong(VolumeMerge::bytes).reversed()).toList();
+        List<ReplicatedVolume> fullestFirst = volumes.stream()
+                .filter(volume -> isWritable(volume) && hasFiles(volume))
+                .sorted(Comparator.comparingLong(VolumeMerge::bytes).reversed())
+                .toList();
         fullestFirst.forEach(volume -> merge.freeBytes.put(volume.id(), limitBytes - bytes(volume)));
         Set<VolumeId> filled = new HashSet<>();
         for (ReplicatedVolume source : fullestFirst.reversed()) {
             if (filled.contains(source.id())) continue;
             for (ReplicatedVolume target : fullestFirst) {
                 if (target.id().equals(source.id())) break;
-                if (!isCompatible(source, target) || merge.targets.containsKey(target.id()) || merge.freeBytesIn(target) < bytes(source)) continue;
+                if (!isCompatible(source, target)
+                        || merge.targets.containsKey(target.id())
+                        || merge.freeBytesIn(target) < bytes(source)) continue;
                 merge.targets.put(source.id(), List.of(target));
                 merge.freeBytes.merge(target.id(), -bytes(source), Long::sum);
                 filled.add(target.id());
@@ -52,7 +56,9 @@ final class VolumeMerge {
     /** Plans to drain one volume into the given targets, which must be compatible with it. */
     static VolumeMerge exactly(ReplicatedVolume source, List<ReplicatedVolume> targets, long limitBytes) {
         VolumeMerge merge = new VolumeMerge();
-        List<ReplicatedVolume> usable = targets.stream().filter(target -> isWritable(target) && isCompatible(source, target)).toList();
+        List<ReplicatedVolume> usable = targets.stream()
+                .filter(target -> isWritable(target) && isCompatible(source, target))
+                .toList();
         usable.forEach(target -> merge.freeBytes.put(target.id(), limitBytes - bytes(target)));
         if (!usable.isEmpty()) merge.targets.put(source.id(), usable);
         return merge;
@@ -66,7 +72,8 @@ final class VolumeMerge {
     /** Returns the target volume for a chunk and reserves space in it; empty if the chunk stays where it is. */
     Optional<ReplicatedVolume> reserve(VolumeId source, long bytes) {
         Optional<ReplicatedVolume> target = targets.getOrDefault(source, List.of()).stream()
-                .filter(volume -> freeBytesIn(volume) >= bytes).findFirst();
+                .filter(volume -> freeBytesIn(volume) >= bytes)
+                .findFirst();
         target.ifPresent(volume -> freeBytes.merge(volume.id(), -bytes, Long::sum));
         return target;
     }
@@ -74,8 +81,10 @@ final class VolumeMerge {
     /** Returns one line per drained volume. */
     List<String> describe() {
         List<String> lines = new ArrayList<>();
-        targets.forEach((source, into) -> lines.add(
-                "volume " + source + " => " + String.join(", ", into.stream().map(target -> target.id().toString()).toList())));
+        targets.forEach((source, into) -> lines.add("volume " + source + " => "
+                + String.join(
+                        ", ",
+                        into.stream().map(target -> target.id().toString()).toList())));
         lines.sort(null);
         return lines;
     }
@@ -85,11 +94,14 @@ final class VolumeMerge {
     }
 
     private static boolean isWritable(ReplicatedVolume volume) {
-        return volume.conflict().isEmpty() && volume.replicas().stream().noneMatch(replica -> replica.readOnly() || replica.tiered());
+        return volume.conflict().isEmpty()
+                && volume.replicas().stream().noneMatch(replica -> replica.readOnly() || replica.tiered());
     }
 
     private static boolean isCompatible(ReplicatedVolume one, ReplicatedVolume other) {
-        return one.collection().equals(other.collection()) && one.ttl().equals(other.ttl()) && one.placement().equals(other.placement());
+        return one.collection().equals(other.collection())
+                && one.ttl().equals(other.ttl())
+                && one.placement().equals(other.placement());
     }
 
     private static boolean hasFiles(ReplicatedVolume volume) {

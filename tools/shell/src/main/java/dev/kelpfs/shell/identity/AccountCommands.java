@@ -33,23 +33,35 @@ public final class AccountCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.account.create", "create an account with a root user",
+                new SimpleCommand(
+                        "s3.account.create",
+                        "create an account with a root user",
                         """
                         The root user has full access within the account and none outside it. Use its key with aws iam to
                         create users, groups and roles, which other accounts cannot see. Cross-account bucket access must be
                         allowed by both accounts. The secret key is shown only once.
 
                             s3.account.create -id=123456789012 -name=research""",
-                        List.of(Flag.text("id", "", "12-digit account ID; generated if empty"),
-                                Flag.text("name", "", "display name"), Flag.text("email", "", "email address, for use in ACLs"),
+                        List.of(
+                                Flag.text("id", "", "12-digit account ID; generated if empty"),
+                                Flag.text("name", "", "display name"),
+                                Flag.text("email", "", "email address, for use in ACLs"),
                                 Flag.text("access_key", "", "access key ID of the root user; generated if empty"),
                                 Flag.text("secret_key", "", "secret key of the root user; generated if empty")),
                         AccountCommands::create),
-                new SimpleCommand("s3.account.list", "list accounts that have a root user", "Lists account IDs, names and email addresses.",
-                        List.of(CommandRun.FORMAT), AccountCommands::list),
-                new SimpleCommand("s3.account.delete", "delete an empty account",
-                        "Deletes an account and its root user. The account must have no other users," + " groups, roles, policies or buckets.",
-                        List.of(ID), AccountCommands::delete));
+                new SimpleCommand(
+                        "s3.account.list",
+                        "list accounts that have a root user",
+                        "Lists account IDs, names and email addresses.",
+                        List.of(CommandRun.FORMAT),
+                        AccountCommands::list),
+                new SimpleCommand(
+                        "s3.account.delete",
+                        "delete an empty account",
+                        "Deletes an account and its root user. The account must have no other users,"
+                                + " groups, roles, policies or buckets.",
+                        List.of(ID),
+                        AccountCommands::delete));
     }
 
     private static String root(String id) throws CommandException {
@@ -59,19 +71,34 @@ public final class AccountCommands {
 
     private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
         IdentityFiles files = UserCommands.files(run);
-        String id = run.flags().text("id").isEmpty() ? number(run.session().random()) : run.flags().text("id");
+        String id = run.flags().text("id").isEmpty()
+                ? number(run.session().random())
+                : run.flags().text("id");
         String root = root(id);
-        if (id.equals(Principal.DEFAULT_ACCOUNT)) throw new CommandException(id + " is reserved for the default account; choose a different ID");
-        if (files.text(IdentityFiles.USERS, root).isPresent()) throw new CommandException("account " + id + " already exists");
+        if (id.equals(Principal.DEFAULT_ACCOUNT))
+            throw new CommandException(id + " is reserved for the default account; choose a different ID");
+        if (files.text(IdentityFiles.USERS, root).isPresent())
+            throw new CommandException("account " + id + " already exists");
         for (String user : files.names(IdentityFiles.USERS)) {
-            if (!user.equals(id) && !UserCommands.required(files, user).getAccount().getId().equals(id)) continue;
-            throw new CommandException("account ID " + id + " is already used by user " + user + "; choose a different ID");
+            if (!user.equals(id)
+                    && !UserCommands.required(files, user).getAccount().getId().equals(id)) continue;
+            throw new CommandException(
+                    "account ID " + id + " is already used by user " + user + "; choose a different ID");
         }
         Credential key = NewKey.of(run);
         UserCommands.requireNew(files, key.getAccessKey(), "");
         String name = run.flags().text("name");
-        files.write(IdentityFiles.USERS, root, Identity.newBuilder().setName(root).addCredentials(key).setAccount(Account.newBuilder()
-                .setId(id).setDisplayName(name.isEmpty() ? id : name).setEmailAddress(run.flags().text("email"))).build());
+        files.write(
+                IdentityFiles.USERS,
+                root,
+                Identity.newBuilder()
+                        .setName(root)
+                        .addCredentials(key)
+                        .setAccount(Account.newBuilder()
+                                .setId(id)
+                                .setDisplayName(name.isEmpty() ? id : name)
+                                .setEmailAddress(run.flags().text("email")))
+                        .build());
         run.json(Map.of("account", id, "accessKey", key.getAccessKey()));
         run.err().println("secret key: " + key.getSecretKey());
     }
@@ -89,10 +116,17 @@ public final class AccountCommands {
             if (!AccountName.of(name).isRoot()) continue;
             Account account = UserCommands.required(files, name).getAccount();
             accounts.add(Map.of(
-                    "id", AccountName.of(name).account(), "name", account.getDisplayName(), "email", account.getEmailAddress()));
+                    "id",
+                    AccountName.of(name).account(),
+                    "name",
+                    account.getDisplayName(),
+                    "email",
+                    account.getEmailAddress()));
         }
         if (run.wantsJson()) run.json(accounts);
-        else accounts.forEach(each -> run.out().println(each.get("id") + "\t" + each.get("name") + "\t" + each.get("email")));
+        else
+            accounts.forEach(
+                    each -> run.out().println(each.get("id") + "\t" + each.get("name") + "\t" + each.get("email")));
     }
 
     private static void delete(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -100,15 +134,22 @@ public final class AccountCommands {
         String root = root(id);
         IdentityFiles files = UserCommands.files(run);
         UserCommands.required(files, root);
-        for (String kind : List.of(IdentityFiles.USERS, IdentityFiles.GROUPS, "roles", IdentityFiles.POLICIES, "oidc-providers")) {
-            List<String> remaining = files.names(kind).stream().filter(name -> name.startsWith(id + ":") && !name.equals(root)).toList();
-            if (!remaining.isEmpty()) throw new CommandException("the account still has " + kind + ": " + String.join(", ", remaining));
+        for (String kind :
+                List.of(IdentityFiles.USERS, IdentityFiles.GROUPS, "roles", IdentityFiles.POLICIES, "oidc-providers")) {
+            List<String> remaining = files.names(kind).stream()
+                    .filter(name -> name.startsWith(id + ":") && !name.equals(root))
+                    .toList();
+            if (!remaining.isEmpty())
+                throw new CommandException("the account still has " + kind + ": " + String.join(", ", remaining));
         }
         List<String> buckets = buckets(run.session().filer().client(), id);
-        if (!buckets.isEmpty()) throw new CommandException("the account still has buckets: " + String.join(", ", buckets));
+        if (!buckets.isEmpty())
+            throw new CommandException("the account still has buckets: " + String.join(", ", buckets));
         // A future account with the same ID would inherit them.
         List<Entry> topics = run.session().filer().client().list("/etc/s3/topics", "", id + ":", 1);
-        if (!topics.isEmpty()) throw new CommandException("the account still has topics, including " + topics.getFirst().getName());
+        if (!topics.isEmpty())
+            throw new CommandException("the account still has topics, including "
+                    + topics.getFirst().getName());
         files.delete(IdentityFiles.USERS, root);
     }
 
@@ -121,7 +162,8 @@ public final class AccountCommands {
             page = filer.list(directory, last, "", PAGE_SIZE);
             for (Entry entry : page) {
                 last = entry.getName();
-                boolean isOwn = entry.containsExtended(OWNER) && entry.getExtendedOrThrow(OWNER).toStringUtf8().equals(id);
+                boolean isOwn = entry.containsExtended(OWNER)
+                        && entry.getExtendedOrThrow(OWNER).toStringUtf8().equals(id);
                 if (isOwn) found.add(last);
             }
         } while (page.size() == PAGE_SIZE);

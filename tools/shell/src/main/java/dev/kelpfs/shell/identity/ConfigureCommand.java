@@ -21,8 +21,19 @@ import java.util.Set;
 public final class ConfigureCommand implements ShellCommand {
     private static final String ANONYMOUS = "anonymous";
     /** The actions that gateways recognize; any other would grant nothing. */
-    private static final Set<String> ACTIONS = Set.of("Read", "Write", "List", "Tagging", "Admin", "ReadAcp", "WriteAcp", "DeleteBucket",
-            "BypassGovernanceRetention", "PutBucketPolicy", "DeleteBucketPolicy");
+    private static final Set<String> ACTIONS = Set.of(
+            "Read",
+            "Write",
+            "List",
+            "Tagging",
+            "Admin",
+            "ReadAcp",
+            "WriteAcp",
+            "DeleteBucket",
+            "BypassGovernanceRetention",
+            "PutBucketPolicy",
+            "DeleteBucketPolicy");
+
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("user", "", "user name; if empty, show all users"),
             Flag.text("actions", "", "allowed actions, e.g. Read,Write,List,Tagging,Admin"),
@@ -33,7 +44,8 @@ public final class ConfigureCommand implements ShellCommand {
             Flag.text("account_display_name", "", "account display name"),
             Flag.text("account_email", "", "account email address"),
             Flag.text("policies", "", "comma-separated policy names"),
-            Flag.toggle("delete", false, "remove the given actions, key and policies; if none are given, delete the user"),
+            Flag.toggle(
+                    "delete", false, "remove the given actions, key and policies; if none are given, delete the user"),
             Flag.toggle("apply", false, "save the changes")));
 
     @Override
@@ -69,13 +81,15 @@ public final class ConfigureCommand implements ShellCommand {
             if (FLAGS.flags().stream().anyMatch(flag -> flags.isGiven(flag.name()))) {
                 throw new CommandException("-user is required; run without flags to show all users");
             }
-            for (String each : files.names(IdentityFiles.USERS)) run.out().println(text(UserCommands.required(files, each)));
+            for (String each : files.names(IdentityFiles.USERS))
+                run.out().println(text(UserCommands.required(files, each)));
             return;
         }
         Identity.Builder user = Identity.newBuilder();
         boolean exists = files.read(IdentityFiles.USERS, name, user);
         user.setName(name);
-        boolean targetsWholeUser = List.of("actions", "buckets", "access_key", "policies").stream().allMatch(flag -> flags.text(flag).isEmpty());
+        boolean targetsWholeUser = List.of("actions", "buckets", "access_key", "policies").stream()
+                .allMatch(flag -> flags.text(flag).isEmpty());
         if (flags.isOn("delete") && !exists) throw new CommandException("user " + name + " not found");
         if (flags.isOn("delete") && targetsWholeUser) {
             if (flags.isOn("apply")) UserCommands.delete(files, name);
@@ -86,7 +100,8 @@ public final class ConfigureCommand implements ShellCommand {
             Identity before = user.build();
             if (flags.isOn("delete")) remove(user, flags);
             else add(files, user, flags);
-            if (flags.isOn("delete") && user.build().equals(before)) throw new CommandException(name + " has none of the given actions, keys or policies");
+            if (flags.isOn("delete") && user.build().equals(before))
+                throw new CommandException(name + " has none of the given actions, keys or policies");
             if (flags.isOn("apply")) {
                 files.write(IdentityFiles.USERS, name, user.build());
             }
@@ -95,15 +110,20 @@ public final class ConfigureCommand implements ShellCommand {
         if (!flags.isOn("apply")) run.err().println("dry run: no changes saved; use -apply to save them");
     }
 
-    private static void add(IdentityFiles files, Identity.Builder user, FlagValues flags) throws CommandException, IOException {
+    private static void add(IdentityFiles files, Identity.Builder user, FlagValues flags)
+            throws CommandException, IOException {
         String id = flags.text("access_key");
         String secret = flags.text("secret_key");
         if (!id.isEmpty()) {
-            if (user.getName().equals(ANONYMOUS)) throw new CommandException("the anonymous user cannot have access keys");
+            if (user.getName().equals(ANONYMOUS))
+                throw new CommandException("the anonymous user cannot have access keys");
             if (secret.isEmpty()) throw new CommandException("-access_key requires -secret_key");
             UserCommands.requireNew(files, id, user.getName());
             removeKey(user, id);
-            user.addCredentials(Credential.newBuilder().setAccessKey(id).setSecretKey(secret).setStatus("Active"));
+            user.addCredentials(Credential.newBuilder()
+                    .setAccessKey(id)
+                    .setSecretKey(secret)
+                    .setStatus("Active"));
         } else if (!secret.isEmpty()) {
             throw new CommandException("-secret_key requires -access_key");
         }
@@ -111,13 +131,16 @@ public final class ConfigureCommand implements ShellCommand {
         actions.addAll(actions(flags));
         Set<String> policies = new LinkedHashSet<>(user.getPolicyNamesList());
         for (String policy : items(flags.text("policies"))) {
-            if (files.text(IdentityFiles.POLICIES, policy).isEmpty()) throw new CommandException("policy " + policy + " not found");
+            if (files.text(IdentityFiles.POLICIES, policy).isEmpty())
+                throw new CommandException("policy " + policy + " not found");
             policies.add(policy);
         }
         user.clearActions().addAllActions(actions).clearPolicyNames().addAllPolicyNames(policies);
         if (!flags.text("account_id").isEmpty()) user.getAccountBuilder().setId(flags.text("account_id"));
-        if (!flags.text("account_display_name").isEmpty()) user.getAccountBuilder().setDisplayName(flags.text("account_display_name"));
-        if (!flags.text("account_email").isEmpty()) user.getAccountBuilder().setEmailAddress(flags.text("account_email"));
+        if (!flags.text("account_display_name").isEmpty())
+            user.getAccountBuilder().setDisplayName(flags.text("account_display_name"));
+        if (!flags.text("account_email").isEmpty())
+            user.getAccountBuilder().setEmailAddress(flags.text("account_email"));
     }
 
     private static void remove(Identity.Builder user, FlagValues flags) throws CommandException {
@@ -130,7 +153,9 @@ public final class ConfigureCommand implements ShellCommand {
     }
 
     private static void removeKey(Identity.Builder user, String id) {
-        List<Credential> remaining = user.getCredentialsList().stream().filter(key -> !key.getAccessKey().equals(id)).toList();
+        List<Credential> remaining = user.getCredentialsList().stream()
+                .filter(key -> !key.getAccessKey().equals(id))
+                .toList();
         user.clearCredentials().addAllCredentials(remaining);
     }
 
@@ -139,7 +164,8 @@ public final class ConfigureCommand implements ShellCommand {
         List<String> actions = new ArrayList<>();
         for (String action : items(flags.text("actions"))) {
             if (!ACTIONS.contains(action.split(":", 2)[0])) {
-                throw new CommandException("unknown action " + action + "; valid actions: " + String.join(", ", ACTIONS.stream().sorted().toList()));
+                throw new CommandException("unknown action " + action + "; valid actions: "
+                        + String.join(", ", ACTIONS.stream().sorted().toList()));
             }
             if (buckets.isEmpty()) actions.add(action);
             else buckets.forEach(bucket -> actions.add(action + ":" + bucket));
@@ -148,7 +174,10 @@ public final class ConfigureCommand implements ShellCommand {
     }
 
     private static List<String> items(String list) {
-        return Arrays.stream(list.split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
+        return Arrays.stream(list.split(","))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
     }
 
     private static String text(Identity user) throws IOException {

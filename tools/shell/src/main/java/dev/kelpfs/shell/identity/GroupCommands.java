@@ -34,48 +34,117 @@ public final class GroupCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.group.create", "create a group", "Creates a group. Members inherit the group's policies.",
-                        List.of(NAME, Flag.text("policies", "", "policy names, e.g. a,b")), GroupCommands::create),
-                new SimpleCommand("s3.group.list", "list groups", "Lists the names of all groups.", List.of(),
-                        run -> UserCommands.files(run).names(IdentityFiles.GROUPS).forEach(run.out()::println)),
-                new SimpleCommand("s3.group.show", "show a group", "Shows a group's members and policies as JSON.", List.of(NAME),
-                        run -> run.out().println(JsonFormat.printer().preservingProtoFieldNames().print(group(run, "name")))),
-                new SimpleCommand("s3.group.delete", "delete a group", "Deletes a group. The group must have no members.", List.of(NAME), run -> {
-                    Group group = group(run, "name");
-                    if (group.getMembersCount() > 0) {
-                        throw new CommandException("the group still has members: " + String.join(", ", group.getMembersList()) + "; remove them first");
-                    }
-                    UserCommands.files(run).delete(IdentityFiles.GROUPS, group.getName());
-                }),
-                new SimpleCommand("s3.group.add-user", "add a user to a group", "Example: s3.group.add-user -group=readers -user=anna",
-                        List.of(GROUP, USER), GroupCommands::addUser),
-                new SimpleCommand("s3.group.remove-user", "remove a user from a group",
-                        "Example: s3.group.remove-user -group=readers -user=anna", List.of(GROUP, USER), GroupCommands::removeUser),
-                new SimpleCommand("s3.serviceaccount.create", "create a service account for a user",
-                        "Creates an access key with the parent user's permissions or a subset of its" + " actions, and an optional expiry.\nExample: s3.serviceaccount.create -user=anna" + " -actions=Read -expiry=720h",
-                        List.of(USER, Flag.text("description", "", "description of the service account"),
-                                Flag.text("actions", "", "subset of Read,Write,List,Tagging,Admin;" + " defaults to all of the user's permissions"),
+                new SimpleCommand(
+                        "s3.group.create",
+                        "create a group",
+                        "Creates a group. Members inherit the group's policies.",
+                        List.of(NAME, Flag.text("policies", "", "policy names, e.g. a,b")),
+                        GroupCommands::create),
+                new SimpleCommand(
+                        "s3.group.list",
+                        "list groups",
+                        "Lists the names of all groups.",
+                        List.of(),
+                        run -> UserCommands.files(run)
+                                .names(IdentityFiles.GROUPS)
+                                .forEach(run.out()::println)),
+                new SimpleCommand(
+                        "s3.group.show",
+                        "show a group",
+                        "Shows a group's members and policies as JSON.",
+                        List.of(NAME),
+                        run -> run.out()
+                                .println(JsonFormat.printer()
+                                        .preservingProtoFieldNames()
+                                        .print(group(run, "name")))),
+                new SimpleCommand(
+                        "s3.group.delete",
+                        "delete a group",
+                        "Deletes a group. The group must have no members.",
+                        List.of(NAME),
+                        run -> {
+                            Group group = group(run, "name");
+                            if (group.getMembersCount() > 0) {
+                                throw new CommandException("the group still has members: "
+                                        + String.join(", ", group.getMembersList()) + "; remove them first");
+                            }
+                            UserCommands.files(run).delete(IdentityFiles.GROUPS, group.getName());
+                        }),
+                new SimpleCommand(
+                        "s3.group.add-user",
+                        "add a user to a group",
+                        "Example: s3.group.add-user -group=readers -user=anna",
+                        List.of(GROUP, USER),
+                        GroupCommands::addUser),
+                new SimpleCommand(
+                        "s3.group.remove-user",
+                        "remove a user from a group",
+                        "Example: s3.group.remove-user -group=readers -user=anna",
+                        List.of(GROUP, USER),
+                        GroupCommands::removeUser),
+                new SimpleCommand(
+                        "s3.serviceaccount.create",
+                        "create a service account for a user",
+                        "Creates an access key with the parent user's permissions or a subset of its"
+                                + " actions, and an optional expiry.\nExample: s3.serviceaccount.create -user=anna"
+                                + " -actions=Read -expiry=720h",
+                        List.of(
+                                USER,
+                                Flag.text("description", "", "description of the service account"),
+                                Flag.text(
+                                        "actions",
+                                        "",
+                                        "subset of Read,Write,List,Tagging,Admin;"
+                                                + " defaults to all of the user's permissions"),
                                 Flag.duration("expiry", "0s", "validity period of the key; 0 means it never expires")),
                         GroupCommands::createAccount),
-                new SimpleCommand("s3.serviceaccount.list", "list service accounts", "Lists the IDs of all service accounts.",
+                new SimpleCommand(
+                        "s3.serviceaccount.list",
+                        "list service accounts",
+                        "Lists the IDs of all service accounts.",
                         List.of(),
-                        run -> UserCommands.files(run).names(IdentityFiles.SERVICE_ACCOUNTS).forEach(run.out()::println)),
-                new SimpleCommand("s3.serviceaccount.show", "show a service account",
+                        run -> UserCommands.files(run)
+                                .names(IdentityFiles.SERVICE_ACCOUNTS)
+                                .forEach(run.out()::println)),
+                new SimpleCommand(
+                        "s3.serviceaccount.show",
+                        "show a service account",
                         "Shows a service account as JSON, without its secret key.",
-                        List.of(ID), GroupCommands::showAccount),
-                new SimpleCommand("s3.serviceaccount.delete", "delete a service account", "Deletes a service account and revokes its access key.", List.of(ID),
+                        List.of(ID),
+                        GroupCommands::showAccount),
+                new SimpleCommand(
+                        "s3.serviceaccount.delete",
+                        "delete a service account",
+                        "Deletes a service account and revokes its access key.",
+                        List.of(ID),
                         run -> UserCommands.files(run).delete(IdentityFiles.SERVICE_ACCOUNTS, run.required("id"))),
-                new SimpleCommand("s3.iam.export", "export all users, groups and policies to a file",
-                        "The file contains all secret keys and is readable only by its owner.", List.of(Flag.text("file", "", "output file")),
+                new SimpleCommand(
+                        "s3.iam.export",
+                        "export all users, groups and policies to a file",
+                        "The file contains all secret keys and is readable only by its owner.",
+                        List.of(Flag.text("file", "", "output file")),
                         GroupCommands::exportAll),
-                new SimpleCommand("s3.iam.import", "replace all users, groups and policies from a file",
-                        "Replaces the entire IAM configuration with the contents of a file written by" + " s3.iam.export. Without -apply, only shows the counts.",
-                        List.of(Flag.text("file", "", "input file"), Flag.toggle("apply", false, "replace the current configuration")), GroupCommands::importAll),
-                new SimpleCommand("s3.config.show", "show a summary of users, groups and policies",
-                        "Lists the names of the users, policies, groups and service accounts stored by" + " s3.configure and related commands.", List.of(), run -> {
+                new SimpleCommand(
+                        "s3.iam.import",
+                        "replace all users, groups and policies from a file",
+                        "Replaces the entire IAM configuration with the contents of a file written by"
+                                + " s3.iam.export. Without -apply, only shows the counts.",
+                        List.of(
+                                Flag.text("file", "", "input file"),
+                                Flag.toggle("apply", false, "replace the current configuration")),
+                        GroupCommands::importAll),
+                new SimpleCommand(
+                        "s3.config.show",
+                        "show a summary of users, groups and policies",
+                        "Lists the names of the users, policies, groups and service accounts stored by"
+                                + " s3.configure and related commands.",
+                        List.of(),
+                        run -> {
                             for (String kind : KINDS) {
                                 List<String> names = UserCommands.files(run).names(kind);
-                                run.out().println(kind + ": " + names.size() + (names.isEmpty() ? "" : "  " + String.join(", ", names)));
+                                run.out()
+                                        .println(kind + ": " + names.size()
+                                                + (names.isEmpty() ? "" : "  " + String.join(", ", names)));
                             }
                         }));
     }
@@ -89,12 +158,19 @@ public final class GroupCommands {
     private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
         IdentityFiles files = UserCommands.files(run);
         String name = run.required("name");
-        if (files.text(IdentityFiles.GROUPS, name).isPresent()) throw new CommandException("group " + name + " already exists");
-        List<String> policies = Arrays.stream(run.flags().text("policies").split(",")).filter(item -> !item.isBlank()).toList();
+        if (files.text(IdentityFiles.GROUPS, name).isPresent())
+            throw new CommandException("group " + name + " already exists");
+        List<String> policies = Arrays.stream(run.flags().text("policies").split(","))
+                .filter(item -> !item.isBlank())
+                .toList();
         for (String policy : policies) {
-            if (files.text(IdentityFiles.POLICIES, policy).isEmpty()) throw new CommandException("policy " + policy + " not found");
+            if (files.text(IdentityFiles.POLICIES, policy).isEmpty())
+                throw new CommandException("policy " + policy + " not found");
         }
-        files.write(IdentityFiles.GROUPS, name, Group.newBuilder().setName(name).addAllPolicyNames(policies).build());
+        files.write(
+                IdentityFiles.GROUPS,
+                name,
+                Group.newBuilder().setName(name).addAllPolicyNames(policies).build());
     }
 
     private static void addUser(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -102,36 +178,62 @@ public final class GroupCommands {
         String user = UserCommands.required(files, run.required("user")).getName();
         Group group = group(run, "group");
         if (!group.getMembersList().contains(user)) {
-            files.write(IdentityFiles.GROUPS, group.getName(), group.toBuilder().addMembers(user).build());
+            files.write(
+                    IdentityFiles.GROUPS,
+                    group.getName(),
+                    group.toBuilder().addMembers(user).build());
         }
     }
 
     private static void removeUser(CommandRun run) throws CommandException, ServerCallException, IOException {
         Group group = group(run, "group");
         String user = run.required("user");
-        List<String> remaining = group.getMembersList().stream().filter(member -> !member.equals(user)).toList();
-        if (remaining.size() == group.getMembersCount()) throw new CommandException(user + " is not a member of group " + group.getName());
-        UserCommands.files(run).write(
-                IdentityFiles.GROUPS, group.getName(), group.toBuilder().clearMembers().addAllMembers(remaining).build());
+        List<String> remaining = group.getMembersList().stream()
+                .filter(member -> !member.equals(user))
+                .toList();
+        if (remaining.size() == group.getMembersCount())
+            throw new CommandException(user + " is not a member of group " + group.getName());
+        UserCommands.files(run)
+                .write(
+                        IdentityFiles.GROUPS,
+                        group.getName(),
+                        group.toBuilder()
+                                .clearMembers()
+                                .addAllMembers(remaining)
+                                .build());
     }
 
     private static void createAccount(CommandRun run) throws CommandException, ServerCallException, IOException {
         IdentityFiles files = UserCommands.files(run);
         Identity user = UserCommands.required(files, run.required("user"));
-        List<String> actions = Arrays.stream(run.flags().text("actions").split(",")).filter(item -> !item.isBlank()).toList();
+        List<String> actions = Arrays.stream(run.flags().text("actions").split(","))
+                .filter(item -> !item.isBlank())
+                .toList();
         for (String action : actions) {
-            if (!SERVICE_ACTIONS.contains(action)) throw new CommandException("-actions must be a subset of " + SERVICE_ACTIONS + ", got " + action);
-            if (!user.getActionsList().contains(action) && !user.getActionsList().contains("Admin")) {
-                throw new CommandException("parent user " + user.getName() + " does not have the " + action + " action on all buckets");
+            if (!SERVICE_ACTIONS.contains(action))
+                throw new CommandException("-actions must be a subset of " + SERVICE_ACTIONS + ", got " + action);
+            if (!user.getActionsList().contains(action)
+                    && !user.getActionsList().contains("Admin")) {
+                throw new CommandException(
+                        "parent user " + user.getName() + " does not have the " + action + " action on all buckets");
             }
         }
         long now = run.session().clock().instant().getEpochSecond();
         long seconds = run.flags().duration("expiry").toSeconds();
         Credential key = NewKey.random(run.session().random());
         String id = "sa-" + key.getAccessKey();
-        files.write(IdentityFiles.SERVICE_ACCOUNTS, id, ServiceAccount.newBuilder()
-                .setId(id).setParentUser(user.getName()).setDescription(run.flags().text("description")).setCredential(key)
-                .addAllActions(actions).setExpiration(seconds == 0 ? 0 : now + seconds).setCreatedAt(now).build());
+        files.write(
+                IdentityFiles.SERVICE_ACCOUNTS,
+                id,
+                ServiceAccount.newBuilder()
+                        .setId(id)
+                        .setParentUser(user.getName())
+                        .setDescription(run.flags().text("description"))
+                        .setCredential(key)
+                        .addAllActions(actions)
+                        .setExpiration(seconds == 0 ? 0 : now + seconds)
+                        .setCreatedAt(now)
+                        .build());
         run.json(Map.of("id", id, "accessKey", key.getAccessKey()));
         run.err().println("secret key: " + key.getSecretKey());
     }
@@ -149,15 +251,20 @@ public final class GroupCommands {
     private static void exportAll(CommandRun run) throws CommandException, ServerCallException, IOException {
         IdentityFiles files = UserCommands.files(run);
         S3ApiConfiguration.Builder all = S3ApiConfiguration.newBuilder();
-        for (String name : files.names(IdentityFiles.USERS)) files.read(IdentityFiles.USERS, name, all.addIdentitiesBuilder());
-        for (String name : files.names(IdentityFiles.GROUPS)) files.read(IdentityFiles.GROUPS, name, all.addGroupsBuilder());
+        for (String name : files.names(IdentityFiles.USERS))
+            files.read(IdentityFiles.USERS, name, all.addIdentitiesBuilder());
+        for (String name : files.names(IdentityFiles.GROUPS))
+            files.read(IdentityFiles.GROUPS, name, all.addGroupsBuilder());
         for (String name : files.names(IdentityFiles.SERVICE_ACCOUNTS)) {
             files.read(IdentityFiles.SERVICE_ACCOUNTS, name, all.addServiceAccountsBuilder());
         }
         for (String name : files.names(IdentityFiles.POLICIES)) {
-            all.addPolicies(Policy.newBuilder().setName(name).setContent(files.text(IdentityFiles.POLICIES, name).orElse("")));
+            all.addPolicies(Policy.newBuilder()
+                    .setName(name)
+                    .setContent(files.text(IdentityFiles.POLICIES, name).orElse("")));
         }
-        PrivateFile.write(LocalPath.of(run.required("file")), JsonFormat.printer().print(all));
+        PrivateFile.write(
+                LocalPath.of(run.required("file")), JsonFormat.printer().print(all));
     }
 
     private static void importAll(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -167,26 +274,43 @@ public final class GroupCommands {
         } catch (InvalidProtocolBufferException invalid) {
             throw new CommandException("not a valid s3.iam.export file: " + invalid.getMessage());
         }
-        run.out().println(all.getIdentitiesCount() + " users, " + all.getGroupsCount() + " groups, " + all.getPoliciesCount()
-                + " policies, "
-                + all.getServiceAccountsCount() + " service accounts");
+        run.out()
+                .println(all.getIdentitiesCount() + " users, " + all.getGroupsCount() + " groups, "
+                        + all.getPoliciesCount()
+                        + " policies, "
+                        + all.getServiceAccountsCount() + " service accounts");
         if (!run.flags().isOn("apply")) {
             run.err().println("dry run: no changes saved; use -apply to replace the current configuration");
             return;
         }
         IdentityFiles files = UserCommands.files(run);
         // Write the new records first, so that there is no moment when all users are locked out.
-        for (Policy each : all.getPoliciesList()) files.write(IdentityFiles.POLICIES, each.getName(), each.getContent());
+        for (Policy each : all.getPoliciesList())
+            files.write(IdentityFiles.POLICIES, each.getName(), each.getContent());
         for (Identity each : all.getIdentitiesList()) files.write(IdentityFiles.USERS, each.getName(), each);
         for (Group each : all.getGroupsList()) files.write(IdentityFiles.GROUPS, each.getName(), each);
-        for (ServiceAccount each : all.getServiceAccountsList()) files.write(IdentityFiles.SERVICE_ACCOUNTS, each.getId(), each);
-        removeOthers(files, IdentityFiles.USERS, all.getIdentitiesList().stream().map(Identity::getName).toList());
-        removeOthers(files, IdentityFiles.GROUPS, all.getGroupsList().stream().map(Group::getName).toList());
-        removeOthers(files, IdentityFiles.SERVICE_ACCOUNTS, all.getServiceAccountsList().stream().map(ServiceAccount::getId).toList());
-        removeOthers(files, IdentityFiles.POLICIES, all.getPoliciesList().stream().map(Policy::getName).toList());
+        for (ServiceAccount each : all.getServiceAccountsList())
+            files.write(IdentityFiles.SERVICE_ACCOUNTS, each.getId(), each);
+        removeOthers(
+                files,
+                IdentityFiles.USERS,
+                all.getIdentitiesList().stream().map(Identity::getName).toList());
+        removeOthers(
+                files,
+                IdentityFiles.GROUPS,
+                all.getGroupsList().stream().map(Group::getName).toList());
+        removeOthers(
+                files,
+                IdentityFiles.SERVICE_ACCOUNTS,
+                all.getServiceAccountsList().stream().map(ServiceAccount::getId).toList());
+        removeOthers(
+                files,
+                IdentityFiles.POLICIES,
+                all.getPoliciesList().stream().map(Policy::getName).toList());
     }
 
-    private static void removeOthers(IdentityFiles files, String kind, List<String> kept) throws CommandException, IOException {
+    private static void removeOthers(IdentityFiles files, String kind, List<String> kept)
+            throws CommandException, IOException {
         for (String name : files.names(kind)) {
             if (!kept.contains(name)) files.delete(kind, name);
         }

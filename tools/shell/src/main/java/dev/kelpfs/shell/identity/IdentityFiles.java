@@ -98,11 +98,18 @@ final class IdentityFiles {
         // Preserve the attributes that only the IAM API sets, such as the id.
         Optional<Entry> old = filer.find(directory(kind) + "/" + checked(name) + SUFFIX);
         long created = old.map(entry -> entry.getAttributes().getCrtime()).orElse(now);
-        filer.create(CreateEntryRequest.newBuilder().setDirectory(directory(kind))
-                .setEntry(Entry.newBuilder().setName(checked(name) + SUFFIX).setContent(content)
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(directory(kind))
+                .setEntry(Entry.newBuilder()
+                        .setName(checked(name) + SUFFIX)
+                        .setContent(content)
                         .putAllExtended(old.map(Entry::getExtendedMap).orElse(Map.of()))
-                        .setAttributes(FuseAttributes.newBuilder().setMtime(now).setCrtime(created).setFileMode(FILE_MODE)
-                                .setMime("application/json").setFileSize(content.size())))
+                        .setAttributes(FuseAttributes.newBuilder()
+                                .setMtime(now)
+                                .setCrtime(created)
+                                .setFileMode(FILE_MODE)
+                                .setMime("application/json")
+                                .setFileSize(content.size())))
                 .build());
     }
 
@@ -111,10 +118,12 @@ final class IdentityFiles {
      * too.
      */
     private void requireNoMember(String name, Identity user) throws CommandException, IOException {
-        String account = user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
+        String account =
+                user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
         if (!AccountName.isNumber(account) || !AccountName.of(name).account().isEmpty()) return;
         if (text(USERS, new AccountName(account, AccountName.ROOT).stored()).isEmpty()) return;
-        throw new CommandException("account " + account + " has a root user, which manages its users; choose a different name or account ID");
+        throw new CommandException("account " + account
+                + " has a root user, which manages its users; choose a different name or account ID");
     }
 
     /**
@@ -124,14 +133,20 @@ final class IdentityFiles {
      */
     void delete(String kind, String name) throws CommandException, IOException {
         boolean existed = filer.delete(DeleteEntryRequest.newBuilder()
-                .setDirectory(directory(kind)).setName(checked(name) + SUFFIX).setIsDeleteData(true).build());
+                .setDirectory(directory(kind))
+                .setName(checked(name) + SUFFIX)
+                .setIsDeleteData(true)
+                .build());
         if (!existed) throw new CommandException(name + " not found in " + kind.replace('_', ' '));
     }
 
     private static String checked(String name) throws CommandException {
         // In a separate account, names are prefixed with the account ID.
         String own = AccountName.of(name).name();
-        if (own.equals(AccountName.ROOT) || (own.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !own.startsWith("."))) return name;
-        throw new CommandException("names must be 1 to 128 letters, digits or _+=,.@- characters and must not start with a dot, got \"" + name + "\"");
+        if (own.equals(AccountName.ROOT) || (own.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !own.startsWith(".")))
+            return name;
+        throw new CommandException(
+                "names must be 1 to 128 letters, digits or _+=,.@- characters and must not start with a dot, got \""
+                        + name + "\"");
     }
 }

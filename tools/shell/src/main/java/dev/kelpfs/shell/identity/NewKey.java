@@ -18,14 +18,23 @@ final class NewKey {
     static Credential of(CommandRun run) throws CommandException {
         String id = run.flags().text("access_key");
         String secret = run.flags().text("secret_key");
-        if (id.isEmpty() != secret.isEmpty()) throw new CommandException("specify both -access_key and -secret_key, or neither");
-        return id.isEmpty() ? random(run.session().random())
-                : Credential.newBuilder().setAccessKey(id).setSecretKey(secret).setStatus("Active").build();
+        if (id.isEmpty() != secret.isEmpty())
+            throw new CommandException("specify both -access_key and -secret_key, or neither");
+        return id.isEmpty()
+                ? random(run.session().random())
+                : Credential.newBuilder()
+                        .setAccessKey(id)
+                        .setSecretKey(secret)
+                        .setStatus("Active")
+                        .build();
     }
 
     static Credential random(RandomGenerator random) {
-        return Credential.newBuilder().setAccessKey("AKIA" + text(ID_LETTERS, ID_LENGTH, random))
-                .setSecretKey(text(SECRET_LETTERS, SECRET_LENGTH, random)).setStatus("Active").build();
+        return Credential.newBuilder()
+                .setAccessKey("AKIA" + text(ID_LETTERS, ID_LENGTH, random))
+                .setSecretKey(text(SECRET_LETTERS, SECRET_LENGTH, random))
+                .setStatus("Active")
+                .build();
     }
 
     private static String text(String letters, int length, RandomGenerator random) {

@@ -26,43 +26,87 @@ public final class PolicyCommands {
     private static final String ANONYMOUS = "anonymous";
     private static final Map<String, String> ROLES = Map.of(
             "readonly", "\"s3:GetObject\", \"s3:GetObjectVersion\", \"s3:ListBucket\", \"s3:GetBucketLocation\"",
-            "readwrite", "\"s3:GetObject*\", \"s3:PutObject*\", \"s3:DeleteObject*\", \"s3:AbortMultipartUpload\","
-                    + " \"s3:ListMultipartUploadParts\", \"s3:ListBucket*\", \"s3:GetBucketLocation\"",
+            "readwrite",
+                    "\"s3:GetObject*\", \"s3:PutObject*\", \"s3:DeleteObject*\", \"s3:AbortMultipartUpload\","
+                            + " \"s3:ListMultipartUploadParts\", \"s3:ListBucket*\", \"s3:GetBucketLocation\"",
             "admin", "\"s3:*\"");
 
     private PolicyCommands() {}
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.policy", "create, show, list and delete IAM policies",
-                        "Manages identity-based policies: AWS policy documents without a Principal, which" + " apply to the identities they are attached to.\nExample: s3.policy -put" + " -name=readers -file=readers.json",
-                        List.of(Flag.toggle("put", false, "create or update the policy from -file"), Flag.toggle("get", false, "show a policy"),
-                                Flag.toggle("list", false, "list policy names"), Flag.toggle("delete", false, "delete a policy"),
+                new SimpleCommand(
+                        "s3.policy",
+                        "create, show, list and delete IAM policies",
+                        "Manages identity-based policies: AWS policy documents without a Principal, which"
+                                + " apply to the identities they are attached to.\nExample: s3.policy -put"
+                                + " -name=readers -file=readers.json",
+                        List.of(
+                                Flag.toggle("put", false, "create or update the policy from -file"),
+                                        Flag.toggle("get", false, "show a policy"),
+                                Flag.toggle("list", false, "list policy names"),
+                                        Flag.toggle("delete", false, "delete a policy"),
                                 Flag.text("name", "", "policy name"), Flag.text("file", "", "local JSON policy file")),
                         PolicyCommands::policy),
-                new SimpleCommand("s3.policy.attach", "attach a policy to a user", "Example: s3.policy.attach -policy=readers -user=anna",
-                        List.of(POLICY, USER), PolicyCommands::attach),
-                new SimpleCommand("s3.policy.detach", "detach a policy from a user", "Example: s3.policy.detach -policy=readers -user=anna",
-                        List.of(POLICY, USER), run -> UserCommands.change(run, "user", user -> detach(user, run.required("policy")))),
-                new SimpleCommand("s3.user.provision", "create a user with access to one bucket",
-                        "Creates a user, an access key, and a policy that grants a role on one bucket:" + " readonly, readwrite or admin.\nExample: s3.user.provision -name=web" + " -bucket=pictures -role=readonly",
-                        List.of(Flag.text("name", "", "name of the new user"), BUCKET,
+                new SimpleCommand(
+                        "s3.policy.attach",
+                        "attach a policy to a user",
+                        "Example: s3.policy.attach -policy=readers -user=anna",
+                        List.of(POLICY, USER),
+                        PolicyCommands::attach),
+                new SimpleCommand(
+                        "s3.policy.detach",
+                        "detach a policy from a user",
+                        "Example: s3.policy.detach -policy=readers -user=anna",
+                        List.of(POLICY, USER),
+                        run -> UserCommands.change(run, "user", user -> detach(user, run.required("policy")))),
+                new SimpleCommand(
+                        "s3.user.provision",
+                        "create a user with access to one bucket",
+                        "Creates a user, an access key, and a policy that grants a role on one bucket:"
+                                + " readonly, readwrite or admin.\nExample: s3.user.provision -name=web"
+                                + " -bucket=pictures -role=readonly",
+                        List.of(
+                                Flag.text("name", "", "name of the new user"),
+                                BUCKET,
                                 Flag.text("role", "readwrite", "readonly, readwrite or admin"),
                                 Flag.text("access_key", "", "access key ID; generated if empty"),
                                 Flag.text("secret_key", "", "secret access key; generated if empty")),
                         PolicyCommands::provision),
-                new SimpleCommand("s3.bucket.access", "show or set a user's permissions on a bucket",
-                        "Shows a user's permissions on a bucket. Use -access to set them: any of Read," + " Write, List, Tagging and Admin, or none.\nExample: s3.bucket.access" + " -name=pictures -user=anna -access=Read,List",
-                        List.of(Flag.text("name", "", "bucket name"), USER, Flag.text("access", "", "comma-separated actions, or none")),
+                new SimpleCommand(
+                        "s3.bucket.access",
+                        "show or set a user's permissions on a bucket",
+                        "Shows a user's permissions on a bucket. Use -access to set them: any of Read,"
+                                + " Write, List, Tagging and Admin, or none.\nExample: s3.bucket.access"
+                                + " -name=pictures -user=anna -access=Read,List",
+                        List.of(
+                                Flag.text("name", "", "bucket name"),
+                                USER,
+                                Flag.text("access", "", "comma-separated actions, or none")),
                         PolicyCommands::access),
-                new SimpleCommand("s3.anonymous.set", "set anonymous access to a bucket",
-                        "Sets the permissions of unauthenticated requests: any of Read, Write, List and" + " Tagging, or none.\nExample: s3.anonymous.set -bucket=public -access=Read,List",
-                        List.of(BUCKET, Flag.text("access", "", "comma-separated actions, or none")), PolicyCommands::setAnonymous),
-                new SimpleCommand("s3.anonymous.get", "show anonymous access to a bucket",
+                new SimpleCommand(
+                        "s3.anonymous.set",
+                        "set anonymous access to a bucket",
+                        "Sets the permissions of unauthenticated requests: any of Read, Write, List and"
+                                + " Tagging, or none.\nExample: s3.anonymous.set -bucket=public -access=Read,List",
+                        List.of(BUCKET, Flag.text("access", "", "comma-separated actions, or none")),
+                        PolicyCommands::setAnonymous),
+                new SimpleCommand(
+                        "s3.anonymous.get",
+                        "show anonymous access to a bucket",
                         "Shows the permissions of unauthenticated requests on a bucket.",
-                        List.of(BUCKET), run -> run.out().println(String.join(",", anonymous(run).getActionsList().stream()
-                                .filter(action -> isFor(action, run.flags().text("bucket"))).toList()))),
-                new SimpleCommand("s3.anonymous.list", "list anonymous access for all buckets", "Lists all permissions of unauthenticated requests.",
+                        List.of(BUCKET),
+                        run -> run.out()
+                                .println(String.join(
+                                        ",",
+                                        anonymous(run).getActionsList().stream()
+                                                .filter(action -> isFor(
+                                                        action, run.flags().text("bucket")))
+                                                .toList()))),
+                new SimpleCommand(
+                        "s3.anonymous.list",
+                        "list anonymous access for all buckets",
+                        "Lists all permissions of unauthenticated requests.",
                         List.of(),
                         run -> anonymous(run).getActionsList().forEach(run.out()::println)));
     }
@@ -77,11 +121,14 @@ public final class PolicyCommands {
         if (run.flags().isOn("put")) {
             put(files, name, PrivateFile.read(LocalPath.of(run.required("file"))));
         } else if (run.flags().isOn("get")) {
-            run.out().println(files.text(IdentityFiles.POLICIES, name)
-                    .orElseThrow(() -> new CommandException("policy " + name + " not found")));
+            run.out()
+                    .println(files.text(IdentityFiles.POLICIES, name)
+                            .orElseThrow(() -> new CommandException("policy " + name + " not found")));
         } else if (run.flags().isOn("delete")) {
             List<String> users = holders(files, name);
-            if (!users.isEmpty()) throw new CommandException("policy " + name + " is attached to " + String.join(", ", users) + "; detach it first");
+            if (!users.isEmpty())
+                throw new CommandException(
+                        "policy " + name + " is attached to " + String.join(", ", users) + "; detach it first");
             files.delete(IdentityFiles.POLICIES, name);
         } else {
             throw new CommandException("one of -put, -get, -list or -delete is required");
@@ -105,23 +152,27 @@ public final class PolicyCommands {
         }
         for (String name : files.names(IdentityFiles.GROUPS)) {
             Group.Builder group = Group.newBuilder();
-            if (files.read(IdentityFiles.GROUPS, name, group) && group.getPolicyNamesList().contains(policy)) holders.add("group " + name);
+            if (files.read(IdentityFiles.GROUPS, name, group)
+                    && group.getPolicyNamesList().contains(policy)) holders.add("group " + name);
         }
         return holders;
     }
 
     private static void attach(CommandRun run) throws CommandException, ServerCallException, IOException {
         String policy = run.required("policy");
-        if (UserCommands.files(run).text(IdentityFiles.POLICIES, policy)
-                .isEmpty()) throw new CommandException("policy " + policy + " not found");
+        if (UserCommands.files(run).text(IdentityFiles.POLICIES, policy).isEmpty())
+            throw new CommandException("policy " + policy + " not found");
         UserCommands.change(run, "user", user -> {
             if (!user.getPolicyNamesList().contains(policy)) user.addPolicyNames(policy);
         });
     }
 
     private static void detach(Identity.Builder user, String policy) throws CommandException {
-        List<String> remaining = user.getPolicyNamesList().stream().filter(name -> !name.equals(policy)).toList();
-        if (remaining.size() == user.getPolicyNamesCount()) throw new CommandException("policy " + policy + " is not attached to " + user.getName());
+        List<String> remaining = user.getPolicyNamesList().stream()
+                .filter(name -> !name.equals(policy))
+                .toList();
+        if (remaining.size() == user.getPolicyNamesCount())
+            throw new CommandException("policy " + policy + " is not attached to " + user.getName());
         user.clearPolicyNames().addAllPolicyNames(remaining);
     }
 
@@ -130,14 +181,27 @@ public final class PolicyCommands {
         String name = run.required("name");
         String bucket = run.required("bucket");
         String actions = ROLES.get(run.flags().text("role"));
-        if (actions == null) throw new CommandException("-role must be readonly, readwrite or admin, got " + run.flags().text("role"));
-        if (files.text(IdentityFiles.USERS, name).isPresent()) throw new CommandException("user " + name + " already exists");
+        if (actions == null)
+            throw new CommandException("-role must be readonly, readwrite or admin, got "
+                    + run.flags().text("role"));
+        if (files.text(IdentityFiles.USERS, name).isPresent())
+            throw new CommandException("user " + name + " already exists");
         var key = NewKey.of(run);
         UserCommands.requireNew(files, key.getAccessKey(), "");
         String policy = name + "-" + bucket;
-        put(files, policy, "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Allow\", \"Action\": [" + actions
-                + "], \"Resource\": [\"arn:aws:s3:::" + bucket + "\", \"arn:aws:s3:::" + bucket + "/*\"]}]}");
-        files.write(IdentityFiles.USERS, name, Identity.newBuilder().setName(name).addCredentials(key).addPolicyNames(policy).build());
+        put(
+                files,
+                policy,
+                "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Allow\", \"Action\": [" + actions
+                        + "], \"Resource\": [\"arn:aws:s3:::" + bucket + "\", \"arn:aws:s3:::" + bucket + "/*\"]}]}");
+        files.write(
+                IdentityFiles.USERS,
+                name,
+                Identity.newBuilder()
+                        .setName(name)
+                        .addCredentials(key)
+                        .addPolicyNames(policy)
+                        .build());
         run.json(Map.of("name", name, "accessKey", key.getAccessKey(), "policy", policy));
         run.err().println("secret key: " + key.getSecretKey());
     }
@@ -168,10 +232,19 @@ public final class PolicyCommands {
     private static void access(CommandRun run) throws CommandException, ServerCallException, IOException {
         String bucket = run.required("name");
         String access = run.flags().text("access");
-        Identity user = access.isEmpty() ? UserCommands.required(UserCommands.files(run), run.required("user"))
-                : UserCommands.change(run, "user",
-                        changed -> setAccess(changed, bucket, access, List.of("Read", "Write", "List", "Tagging", "Admin")));
-        run.out().println(String.join(",", user.getActionsList().stream().filter(action -> isFor(action, bucket)).toList()));
+        Identity user = access.isEmpty()
+                ? UserCommands.required(UserCommands.files(run), run.required("user"))
+                : UserCommands.change(
+                        run,
+                        "user",
+                        changed -> setAccess(
+                                changed, bucket, access, List.of("Read", "Write", "List", "Tagging", "Admin")));
+        run.out()
+                .println(String.join(
+                        ",",
+                        user.getActionsList().stream()
+                                .filter(action -> isFor(action, bucket))
+                                .toList()));
     }
 
     /**
@@ -179,11 +252,15 @@ public final class PolicyCommands {
      *
      * @param access a comma-separated list of allowed actions, or {@code none}
      */
-    private static void setAccess(Identity.Builder user, String bucket, String access, List<String> allowed) throws CommandException {
-        Set<String> actions = new LinkedHashSet<>(user.getActionsList().stream().filter(action -> !isFor(action, bucket)).toList());
+    private static void setAccess(Identity.Builder user, String bucket, String access, List<String> allowed)
+            throws CommandException {
+        Set<String> actions = new LinkedHashSet<>(user.getActionsList().stream()
+                .filter(action -> !isFor(action, bucket))
+                .toList());
         for (String action : access.equals("none") ? List.<String>of() : List.of(access.split(","))) {
             if (!allowed.contains(action)) {
-                throw new CommandException("-access must be none or a subset of " + String.join(", ", allowed) + ", got " + action);
+                throw new CommandException(
+                        "-access must be none or a subset of " + String.join(", ", allowed) + ", got " + action);
             }
             actions.add(action + ":" + bucket);
         }

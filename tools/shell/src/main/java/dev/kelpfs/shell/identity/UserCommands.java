@@ -19,40 +19,85 @@ import java.util.Map;
 public final class UserCommands {
     private static final Flag NAME = Flag.text("name", "", "user name");
     private static final Flag USER = Flag.text("user", "", "user name");
-    private static final Flag KEY = Flag.text("access_key", "", "access key ID; generated if empty when creating a key");
+    private static final Flag KEY =
+            Flag.text("access_key", "", "access key ID; generated if empty when creating a key");
     private static final Flag SECRET = Flag.text("secret_key", "", "secret access key; generated if empty");
 
     private UserCommands() {}
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.user.create", "create a user with an access key",
-                        "Creates a user with no permissions; grant them with s3.configure or" + " s3.policy.attach. The secret key is shown only once.\nExample: s3.user.create" + " -name=anna",
-                        List.of(NAME, KEY, SECRET), UserCommands::create),
-                new SimpleCommand("s3.user.list", "list users",
-                        "Lists the users stored in the filer, with their access keys and permissions." + " Secret keys are not shown.",
-                        List.of(CommandRun.FORMAT), UserCommands::list),
-                new SimpleCommand("s3.user.show", "show a user", "Shows a user as JSON, without secret keys.", List.of(NAME),
+                new SimpleCommand(
+                        "s3.user.create",
+                        "create a user with an access key",
+                        "Creates a user with no permissions; grant them with s3.configure or"
+                                + " s3.policy.attach. The secret key is shown only once.\nExample: s3.user.create"
+                                + " -name=anna",
+                        List.of(NAME, KEY, SECRET),
+                        UserCommands::create),
+                new SimpleCommand(
+                        "s3.user.list",
+                        "list users",
+                        "Lists the users stored in the filer, with their access keys and permissions."
+                                + " Secret keys are not shown.",
+                        List.of(CommandRun.FORMAT),
+                        UserCommands::list),
+                new SimpleCommand(
+                        "s3.user.show",
+                        "show a user",
+                        "Shows a user as JSON, without secret keys.",
+                        List.of(NAME),
                         run -> run.json(describe(required(files(run), run.required("name"))))),
-                new SimpleCommand("s3.user.enable", "enable a user", "Re-enables a disabled user and its access keys.", List.of(NAME),
+                new SimpleCommand(
+                        "s3.user.enable",
+                        "enable a user",
+                        "Re-enables a disabled user and its access keys.",
+                        List.of(NAME),
                         run -> change(run, "name", user -> user.setDisabled(false))),
-                new SimpleCommand("s3.user.disable", "disable a user", "Denies all of a user's access keys until the user is re-enabled with s3.user.enable.", List.of(NAME),
+                new SimpleCommand(
+                        "s3.user.disable",
+                        "disable a user",
+                        "Denies all of a user's access keys until the user is re-enabled with s3.user.enable.",
+                        List.of(NAME),
                         run -> change(run, "name", user -> user.setDisabled(true))),
-                new SimpleCommand("s3.user.delete", "delete a user", "Deletes a user and its access keys, and removes it from all groups.",
-                        List.of(NAME), UserCommands::delete),
-                new SimpleCommand("s3.accesskey.create", "create an access key for a user",
-                        "Creates an additional access key for a user. The secret key is shown only" + " once.\nExample: s3.accesskey.create -user=anna",
-                        List.of(USER, KEY, SECRET), UserCommands::createKey),
-                new SimpleCommand("s3.accesskey.list", "list a user's access keys", "Lists the IDs of a user's access keys.", List.of(USER), run -> {
-                    for (Credential key : required(files(run), run.required("user")).getCredentialsList()) {
-                        run.out().println(key.getAccessKey() + "\t" + (key.getStatus().isEmpty() ? "Active" : key.getStatus()));
-                    }
-                }),
-                new SimpleCommand("s3.accesskey.delete", "delete an access key", "Deletes an access key. Requests signed with it are denied from then on.",
+                new SimpleCommand(
+                        "s3.user.delete",
+                        "delete a user",
+                        "Deletes a user and its access keys, and removes it from all groups.",
+                        List.of(NAME),
+                        UserCommands::delete),
+                new SimpleCommand(
+                        "s3.accesskey.create",
+                        "create an access key for a user",
+                        "Creates an additional access key for a user. The secret key is shown only"
+                                + " once.\nExample: s3.accesskey.create -user=anna",
+                        List.of(USER, KEY, SECRET),
+                        UserCommands::createKey),
+                new SimpleCommand(
+                        "s3.accesskey.list",
+                        "list a user's access keys",
+                        "Lists the IDs of a user's access keys.",
+                        List.of(USER),
+                        run -> {
+                            for (Credential key :
+                                    required(files(run), run.required("user")).getCredentialsList()) {
+                                run.out()
+                                        .println(key.getAccessKey() + "\t"
+                                                + (key.getStatus().isEmpty() ? "Active" : key.getStatus()));
+                            }
+                        }),
+                new SimpleCommand(
+                        "s3.accesskey.delete",
+                        "delete an access key",
+                        "Deletes an access key. Requests signed with it are denied from then on.",
                         List.of(USER, KEY),
                         UserCommands::deleteKey),
-                new SimpleCommand("s3.accesskey.rotate", "rotate an access key",
-                        "Creates a new access key for a user and deletes the given one.", List.of(USER, KEY), UserCommands::rotate));
+                new SimpleCommand(
+                        "s3.accesskey.rotate",
+                        "rotate an access key",
+                        "Creates a new access key for a user and deletes the given one.",
+                        List.of(USER, KEY),
+                        UserCommands::rotate));
     }
 
     static IdentityFiles files(CommandRun run) throws ServerCallException {
@@ -69,10 +114,13 @@ public final class UserCommands {
      * Returns the ID of the account that owns a user's resources. For a user defined only in the gateways' static
      * configuration, this is the user name.
      */
-    public static String account(CommandRun run, String name) throws CommandException, ServerCallException, IOException {
+    public static String account(CommandRun run, String name)
+            throws CommandException, ServerCallException, IOException {
         Identity.Builder user = Identity.newBuilder();
         if (!files(run).read(IdentityFiles.USERS, name, user)) {
-            run.err().println("user " + name + " not found in the filer; assuming it is defined in the gateways' static configuration");
+            run.err()
+                    .println("user " + name
+                            + " not found in the filer; assuming it is defined in the gateways' static configuration");
         }
         return user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
     }
@@ -83,7 +131,8 @@ public final class UserCommands {
         void apply(Identity.Builder user) throws CommandException;
     }
 
-    static Identity change(CommandRun run, String flag, Change change) throws CommandException, ServerCallException, IOException {
+    static Identity change(CommandRun run, String flag, Change change)
+            throws CommandException, ServerCallException, IOException {
         IdentityFiles files = files(run);
         Identity.Builder user = required(files, run.required(flag)).toBuilder();
         change.apply(user);
@@ -93,9 +142,17 @@ public final class UserCommands {
 
     /** Returns a user's fields for output, without secrets. */
     static Map<String, Object> describe(Identity user) {
-        return Map.of("name", user.getName(), "disabled", user.getDisabled(), "actions", List.copyOf(user.getActionsList()),
-                "policies", List.copyOf(user.getPolicyNamesList()),
-                "accessKeys", user.getCredentialsList().stream().map(Credential::getAccessKey).toList());
+        return Map.of(
+                "name",
+                user.getName(),
+                "disabled",
+                user.getDisabled(),
+                "actions",
+                List.copyOf(user.getActionsList()),
+                "policies",
+                List.copyOf(user.getPolicyNamesList()),
+                "accessKeys",
+                user.getCredentialsList().stream().map(Credential::getAccessKey).toList());
     }
 
     /**
@@ -106,7 +163,8 @@ public final class UserCommands {
     static void requireNew(IdentityFiles files, String key, String owner) throws CommandException, IOException {
         for (String name : files.names(IdentityFiles.USERS)) {
             boolean isTaken = !name.equals(owner)
-                    && required(files, name).getCredentialsList().stream().anyMatch(each -> each.getAccessKey().equals(key));
+                    && required(files, name).getCredentialsList().stream()
+                            .anyMatch(each -> each.getAccessKey().equals(key));
             if (isTaken) throw new CommandException("access key " + key + " already belongs to " + name);
         }
     }
@@ -119,10 +177,14 @@ public final class UserCommands {
     private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
         IdentityFiles files = files(run);
         String name = run.required("name");
-        if (files.text(IdentityFiles.USERS, name).isPresent()) throw new CommandException("user " + name + " already exists");
+        if (files.text(IdentityFiles.USERS, name).isPresent())
+            throw new CommandException("user " + name + " already exists");
         Credential key = NewKey.of(run);
         requireNew(files, key.getAccessKey(), "");
-        files.write(IdentityFiles.USERS, name, Identity.newBuilder().setName(name).addCredentials(key).build());
+        files.write(
+                IdentityFiles.USERS,
+                name,
+                Identity.newBuilder().setName(name).addCredentials(key).build());
         print(run, name, key);
     }
 
@@ -131,9 +193,11 @@ public final class UserCommands {
         List<Map<String, Object>> users = new ArrayList<>();
         for (String name : files.names(IdentityFiles.USERS)) users.add(describe(required(files, name)));
         if (run.wantsJson()) run.json(users);
-        else users.forEach(user -> run.out()
-                .println(user.get("name") + "\tkeys:" + user.get("accessKeys") + "\tactions:" + user.get("actions")
-                + "\tpolicies:" + user.get("policies") + (Boolean.TRUE.equals(user.get("disabled")) ? "\tdisabled" : "")));
+        else
+            users.forEach(user -> run.out()
+                    .println(user.get("name") + "\tkeys:" + user.get("accessKeys") + "\tactions:" + user.get("actions")
+                            + "\tpolicies:" + user.get("policies")
+                            + (Boolean.TRUE.equals(user.get("disabled")) ? "\tdisabled" : "")));
     }
 
     private static void delete(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -145,15 +209,22 @@ public final class UserCommands {
         // Service accounts would inherit the permissions of a future user with this name.
         for (String id : files.names(IdentityFiles.SERVICE_ACCOUNTS)) {
             ServiceAccount.Builder account = ServiceAccount.newBuilder();
-            boolean belongsToUser = files.read(IdentityFiles.SERVICE_ACCOUNTS, id, account) && account.getParentUser().equals(name);
+            boolean belongsToUser = files.read(IdentityFiles.SERVICE_ACCOUNTS, id, account)
+                    && account.getParentUser().equals(name);
             if (belongsToUser) files.delete(IdentityFiles.SERVICE_ACCOUNTS, id);
         }
         files.delete(IdentityFiles.USERS, name);
         for (String group : files.names(IdentityFiles.GROUPS)) {
             Group.Builder changed = Group.newBuilder();
-            if (!files.read(IdentityFiles.GROUPS, group, changed) || !changed.getMembersList().contains(name)) continue;
-            List<String> remaining = changed.getMembersList().stream().filter(member -> !member.equals(name)).toList();
-            files.write(IdentityFiles.GROUPS, group, changed.clearMembers().addAllMembers(remaining).build());
+            if (!files.read(IdentityFiles.GROUPS, group, changed)
+                    || !changed.getMembersList().contains(name)) continue;
+            List<String> remaining = changed.getMembersList().stream()
+                    .filter(member -> !member.equals(name))
+                    .toList();
+            files.write(
+                    IdentityFiles.GROUPS,
+                    group,
+                    changed.clearMembers().addAllMembers(remaining).build());
         }
     }
 
@@ -170,8 +241,11 @@ public final class UserCommands {
     }
 
     private static void remove(Identity.Builder user, String id) throws CommandException {
-        List<Credential> remaining = user.getCredentialsList().stream().filter(key -> !key.getAccessKey().equals(id)).toList();
-        if (remaining.size() == user.getCredentialsCount()) throw new CommandException("access key " + id + " not found for user " + user.getName());
+        List<Credential> remaining = user.getCredentialsList().stream()
+                .filter(key -> !key.getAccessKey().equals(id))
+                .toList();
+        if (remaining.size() == user.getCredentialsCount())
+            throw new CommandException("access key " + id + " not found for user " + user.getName());
         user.clearCredentials().addAllCredentials(remaining);
     }
 

@@ -34,7 +34,8 @@ public final class ShellLine {
             char c = command.charAt(i);
             boolean escape = c == '\\' && quote != '\'';
             if (escape) {
-                if (++i == command.length()) throw new IllegalArgumentException("trailing backslash at the end of the command");
+                if (++i == command.length())
+                    throw new IllegalArgumentException("trailing backslash at the end of the command");
                 word.append(command.charAt(i));
             } else if (quote != 0) {
                 if (c == quote) quote = 0;

@@ -24,14 +24,19 @@ public final class Progress implements AutoCloseable {
     /** Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private long done;
+
     @GuardedBy("this")
     private long total;
+
     @GuardedBy("this")
     private long bytes;
+
     @GuardedBy("this")
     private long totalBytes;
+
     @GuardedBy("this")
     private long shownNanos;
+
     @GuardedBy("this")
     private boolean closed;
 
@@ -44,7 +49,8 @@ public final class Progress implements AutoCloseable {
         this.shownNanos = startNanos;
         screen.open();
         this.refresher = new PeriodicTask(
-                "progress display", Thread.ofVirtual().factory(), screen.ticker(), INITIAL_DELAY, this::show).start();
+                        "progress display", Thread.ofVirtual().factory(), screen.ticker(), INITIAL_DELAY, this::show)
+                .start();
     }
 
     /** Sets the totals, which may become known only later; 0 means unknown. */
@@ -97,7 +103,10 @@ public final class Progress implements AutoCloseable {
         if (closed || elapsed.compareTo(INITIAL_DELAY) < 0) return;
         boolean isFirst = shownNanos == startNanos;
         Duration interval = screen.updateInterval(isJson);
-        if (screen.ticker().since(shownNanos).compareTo(isFirst && interval.compareTo(INITIAL_DELAY) < 0 ? INITIAL_DELAY : interval) < 0) return;
+        if (screen.ticker()
+                        .since(shownNanos)
+                        .compareTo(isFirst && interval.compareTo(INITIAL_DELAY) < 0 ? INITIAL_DELAY : interval)
+                < 0) return;
         screen.show(new ProgressState(label, unit, done, total, bytes, totalBytes, elapsed), isJson);
         shownNanos = screen.ticker().nanos();
     }

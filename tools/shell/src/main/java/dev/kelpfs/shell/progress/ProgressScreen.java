@@ -18,6 +18,7 @@ public final class ProgressScreen {
     private static final String CLEAR_LINE = "\r\u001b[K";
     /** Disables line wrapping, since a wrapped line could not be erased. */
     private static final String NO_WRAP = "\u001b[?7l";
+
     private static final String WRAP = "\u001b[?7h";
 
     private static final Duration TERMINAL_INTERVAL = Duration.ofMillis(200);

@@ -17,7 +17,8 @@ import java.util.Locale;
  * @param totalBytes total bytes; 0 if unknown
  * @param elapsed time since the start
  */
-public record ProgressState(String label, String itemUnit, long done, long total, long bytes, long totalBytes, Duration elapsed) {
+public record ProgressState(
+        String label, String itemUnit, long done, long total, long bytes, long totalBytes, Duration elapsed) {
     private static final int PERCENT = 100;
     private static final long KIBI = 1024;
     private static final String[] UNITS = {"KiB", "MiB", "GiB", "TiB", "PiB"};
@@ -45,8 +46,13 @@ public record ProgressState(String label, String itemUnit, long done, long total
 
     /** Formats the state as JSON, omitting unknown values. */
     String json() {
-        return JsonObject.of(json -> json.put("progress", label).putIfAny("things", itemUnit).put("done", done).putIfAny("all", total)
-                .put("bytes", bytes).putIfAny("allBytes", totalBytes).put("seconds", elapsed.toSeconds())
+        return JsonObject.of(json -> json.put("progress", label)
+                .putIfAny("things", itemUnit)
+                .put("done", done)
+                .putIfAny("all", total)
+                .put("bytes", bytes)
+                .putIfAny("allBytes", totalBytes)
+                .put("seconds", elapsed.toSeconds())
                 .putIfAny("secondsLeft", secondsLeft()));
     }
 
@@ -59,7 +65,8 @@ public record ProgressState(String label, String itemUnit, long done, long total
     /** Returns the estimated seconds remaining; 0 if unknown or complete. */
     public long secondsLeft() {
         if (fraction() == 0) return 0;
-        return Math.min(MAX_ETA_SECONDS, Math.round(elapsed.toNanos() / NANOS_PER_SECOND * (1 - fraction()) / fraction()));
+        return Math.min(
+                MAX_ETA_SECONDS, Math.round(elapsed.toNanos() / NANOS_PER_SECOND * (1 - fraction()) / fraction()));
     }
 
     private static String time(long seconds) {

@@ -3,8 +3,8 @@ package dev.kelpfs.shell.raft;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.MasterRpc;
+import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -49,10 +49,14 @@ public final class RaftAddCommand implements ShellCommand {
         run.rejectArguments();
         ServerAddress requestedMaster = RaftMembers.requestedMaster(run);
         if (!run.flags().isOn("voter")) {
-            throw new CommandException("-voter=false is not supported: every master becomes a voter once it has caught up");
+            throw new CommandException(
+                    "-voter=false is not supported: every master becomes a voter once it has caught up");
         }
         RaftAddServerRequest request = RaftAddServerRequest.newBuilder()
-                .setId(requestedMaster.toString()).setAddress(run.flags().text("address")).setVoter(true).build();
+                .setId(requestedMaster.toString())
+                .setAddress(run.flags().text("address"))
+                .setVoter(true)
+                .build();
         MasterRpc masters = run.session().masters();
         masters.callLeader("adding master " + requestedMaster, TIMEOUT, stub -> stub.raftAddServer(request));
         RaftMembers.fetch(masters).print(run.out());

@@ -1,8 +1,8 @@
 package dev.kelpfs.shell.raft;
 
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.MasterRpc;
+import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.wire.master.RaftListClusterServersRequest;
@@ -19,10 +19,15 @@ record RaftMembers(List<Member> members) {
     record Member(String id, String address, String suffrage, boolean leader) {}
 
     static RaftMembers fetch(MasterRpc masters) throws ServerCallException {
-        return new RaftMembers(masters.callLeader("listing masters", MasterRpc.SHORT,
+        return new RaftMembers(masters
+                .callLeader(
+                        "listing masters",
+                        MasterRpc.SHORT,
                         stub -> stub.raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()))
-                .getClusterServersList().stream()
-                .map(server -> new Member(server.getId(), server.getAddress(), server.getSuffrage(), server.getIsLeader()))
+                .getClusterServersList()
+                .stream()
+                .map(server ->
+                        new Member(server.getId(), server.getAddress(), server.getSuffrage(), server.getIsLeader()))
                 .toList());
     }
 
@@ -39,13 +44,16 @@ record RaftMembers(List<Member> members) {
     /** Returns whether there are several masters and the given one is the leader. */
     boolean isLeader(ServerAddress requestedMaster) {
         return members.size() > 1
-                && members.stream().anyMatch(member -> member.leader && ServerAddress.parse(member.id).isSameServer(requestedMaster));
+                && members.stream()
+                        .anyMatch(member ->
+                                member.leader && ServerAddress.parse(member.id).isSameServer(requestedMaster));
     }
 
     void print(PrintStream out) {
         out.println("the raft cluster has " + members.size() + " servers");
         for (Member member : members) {
-            out.println("  * " + member.id + " " + member.address + " (" + (member.leader ? "Leader" : member.suffrage) + ")");
+            out.println("  * " + member.id + " " + member.address + " (" + (member.leader ? "Leader" : member.suffrage)
+                    + ")");
         }
     }
 }

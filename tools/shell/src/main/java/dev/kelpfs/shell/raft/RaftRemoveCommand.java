@@ -3,8 +3,8 @@ package dev.kelpfs.shell.raft;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.MasterRpc;
+import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -15,8 +15,8 @@ import java.util.List;
 
 /** The {@code cluster.raft.remove} command. */
 public final class RaftRemoveCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("id", "", "id of the master, as shown by cluster.raft.ps")));
+    private static final FlagTable FLAGS =
+            FlagTable.bare(List.of(Flag.text("id", "", "id of the master, as shown by cluster.raft.ps")));
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -47,7 +47,10 @@ public final class RaftRemoveCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         ServerAddress requestedMaster = RaftMembers.requestedMaster(run);
-        RaftRemoveServerRequest request = RaftRemoveServerRequest.newBuilder().setId(requestedMaster.toString()).setForce(true).build();
+        RaftRemoveServerRequest request = RaftRemoveServerRequest.newBuilder()
+                .setId(requestedMaster.toString())
+                .setForce(true)
+                .build();
         MasterRpc masters = run.session().masters();
         if (RaftMembers.fetch(masters).isLeader(requestedMaster)) transferLeadership(masters);
         masters.callLeader("removing master " + requestedMaster, TIMEOUT, stub -> stub.raftRemoveServer(request));
@@ -56,7 +59,9 @@ public final class RaftRemoveCommand implements ShellCommand {
 
     /** Transfers leadership before the leader is removed, so that the cluster does not have to wait for an election. */
     private static void transferLeadership(MasterRpc masters) throws ServerCallException {
-        masters.callLeader("leadership transfer", TIMEOUT,
+        masters.callLeader(
+                "leadership transfer",
+                TIMEOUT,
                 stub -> stub.raftLeadershipTransfer(RaftLeadershipTransferRequest.getDefaultInstance()));
     }
 }

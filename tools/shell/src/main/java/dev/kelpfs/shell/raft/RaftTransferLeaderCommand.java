@@ -2,8 +2,8 @@ package dev.kelpfs.shell.raft;
 
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.MasterRpc;
+import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -47,7 +47,9 @@ public final class RaftTransferLeaderCommand implements ShellCommand {
         run.rejectArguments();
         MasterRpc masters = run.session().masters();
         RaftLeadershipTransferRequest request = RaftLeadershipTransferRequest.newBuilder()
-                .setTargetId(run.flags().text("id")).setTargetAddress(run.flags().text("address")).build();
+                .setTargetId(run.flags().text("id"))
+                .setTargetAddress(run.flags().text("address"))
+                .build();
         RaftMembers.fetch(masters).print(run.out());
         RaftLeadershipTransferResponse done =
                 masters.callLeader("leadership transfer", TIMEOUT, stub -> stub.raftLeadershipTransfer(request));

@@ -38,7 +38,9 @@ final class FileFilter {
 
     static FileFilter of(CommandRun run) throws CommandException {
         return new FileFilter(
-                run.flags(), run.session().clock().instant().getEpochSecond(), pattern(run, "include", true),
+                run.flags(),
+                run.session().clock().instant().getEpochSecond(),
+                pattern(run, "include", true),
                 pattern(run, "exclude", false));
     }
 
@@ -47,7 +49,8 @@ final class FileFilter {
         try {
             return text.isEmpty() ? path -> otherwise : FileSystems.getDefault().getPathMatcher("glob:" + text);
         } catch (PatternSyntaxException invalid) {
-            throw new CommandException("-" + flag + " is not a valid glob pattern (e.g. *.jpg): " + invalid.getMessage());
+            throw new CommandException(
+                    "-" + flag + " is not a valid glob pattern (e.g. *.jpg): " + invalid.getMessage());
         }
     }
 
@@ -58,7 +61,10 @@ final class FileFilter {
         long fetched = file.getRemoteEntry().getLastLocalSyncTsNs() / EpochNanos.PER_SECOND;
         long cacheAge = fetched == 0 ? age : nowSeconds - fetched;
         return matches(name)
-                && isAtLeast(size, "minSize") && isAtMost(size, "maxSize") && isAtLeast(age, "minAge") && isAtMost(age, "maxAge")
+                && isAtLeast(size, "minSize")
+                && isAtMost(size, "maxSize")
+                && isAtLeast(age, "minAge")
+                && isAtMost(age, "maxAge")
                 && isAtLeast(cacheAge, "minCacheAge");
     }
 

@@ -30,7 +30,8 @@ final class MetadataRule {
         if (file.isEmpty()) return Action.CREATE;
         if (!isUnchanged(file.get())) return Action.KEEP;
         RemoteEntry known = file.get().getRemoteEntry();
-        boolean isSame = known.getRemoteETag().equals(object.etag()) && known.getRemoteSize() == object.bytes()
+        boolean isSame = known.getRemoteETag().equals(object.etag())
+                && known.getRemoteSize() == object.bytes()
                 && known.getRemoteMtime() == object.modifiedEpochSeconds();
         return isSame ? Action.SAME : Action.UPDATE;
     }

@@ -38,6 +38,7 @@ final class MetadataSync {
     private final Set<String> seen = new HashSet<>();
     /** Caches the entries of the last directory looked up, since a directory's objects are listed together. */
     private String openDirectory = "";
+
     private Map<String, Entry> openEntries = Map.of();
 
     /**
@@ -77,7 +78,8 @@ final class MetadataSync {
             return;
         }
         seen.add(path);
-        Action action = MetadataRule.decide(object, Optional.ofNullable(entries(parent(path)).get(name(path))));
+        Action action = MetadataRule.decide(
+                object, Optional.ofNullable(entries(parent(path)).get(name(path))));
         count(action);
         if (action == Action.CREATE || action == Action.UPDATE) write(path, object);
     }
@@ -122,17 +124,26 @@ final class MetadataSync {
     }
 
     private void write(String path, RemoteObject object) throws IOException {
-        Entry file = Entry.newBuilder().setName(name(path))
+        Entry file = Entry.newBuilder()
+                .setName(name(path))
                 .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(FILE_MODE).setFileSize(object.bytes())
-                        .setMtime(object.modifiedEpochSeconds()).setCrtime(object.modifiedEpochSeconds()))
+                        .setFileMode(FILE_MODE)
+                        .setFileSize(object.bytes())
+                        .setMtime(object.modifiedEpochSeconds())
+                        .setCrtime(object.modifiedEpochSeconds()))
                 .setRemoteEntry(RemoteEntry.newBuilder()
-                        .setStorageName(location.storage()).setRemoteETag(object.etag())
-                        .setRemoteMtime(object.modifiedEpochSeconds()).setRemoteSize(object.bytes()))
-                .putExtended(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.copyFromUtf8(location.bucket() + "/" + object.key()))
+                        .setStorageName(location.storage())
+                        .setRemoteETag(object.etag())
+                        .setRemoteMtime(object.modifiedEpochSeconds())
+                        .setRemoteSize(object.bytes()))
+                .putExtended(
+                        RemoteMounts.OBJECT_ATTRIBUTE, ByteString.copyFromUtf8(location.bucket() + "/" + object.key()))
                 .build();
         filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(parent(path)).setEntry(file).addSignatures(RemoteMounts.SIGNATURE).build());
+                .setDirectory(parent(path))
+                .setEntry(file)
+                .addSignatures(RemoteMounts.SIGNATURE)
+                .build());
     }
 
     private void deleteVanished(String of) throws IOException {
@@ -150,7 +161,11 @@ final class MetadataSync {
     private void delete(String of, String name) throws IOException {
         try {
             filer.delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(of).setName(name).setIsDeleteData(true).addSignatures(RemoteMounts.SIGNATURE).build());
+                    .setDirectory(of)
+                    .setName(name)
+                    .setIsDeleteData(true)
+                    .addSignatures(RemoteMounts.SIGNATURE)
+                    .build());
         } catch (FilerException rejected) {
             if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
         }

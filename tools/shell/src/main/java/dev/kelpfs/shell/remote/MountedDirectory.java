@@ -48,22 +48,29 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
             return;
         }
         try {
-            RemoteDefinitions definitions = new RemoteDefinitions(run.session().filer().client(), run.session().clock());
+            RemoteDefinitions definitions = new RemoteDefinitions(
+                    run.session().filer().client(), run.session().clock());
             run(run, List.copyOf(definitions.mounts().all().keySet()), work);
         } catch (IOException failed) {
             throw new CommandException(String.valueOf(failed.getMessage()));
         }
     }
 
-    private static void run(CommandRun run, List<String> paths, Work work) throws CommandException, ServerCallException {
+    private static void run(CommandRun run, List<String> paths, Work work)
+            throws CommandException, ServerCallException {
         FilerClient filer = run.session().filer().client();
         try {
-            RemoteDefinitions definitions = new RemoteDefinitions(filer, run.session().clock());
+            RemoteDefinitions definitions =
+                    new RemoteDefinitions(filer, run.session().clock());
             for (String path : paths) {
-                Location found = definitions.mounts().locate(path)
-                        .orElseThrow(() -> new CommandException(path + " is not under a remote mount; run remote.mount to list the mounts"));
+                Location found = definitions
+                        .mounts()
+                        .locate(path)
+                        .orElseThrow(() -> new CommandException(
+                                path + " is not under a remote mount; run remote.mount to list the mounts"));
                 String key = found.key().isEmpty() || found.key().endsWith("/") ? found.key() : found.key() + "/";
-                work.run(new MountedDirectory(filer, definitions, path, new Location(found.storage(), found.bucket(), key)));
+                work.run(new MountedDirectory(
+                        filer, definitions, path, new Location(found.storage(), found.bucket(), key)));
             }
         } catch (IOException failed) {
             throw new CommandException(String.valueOf(failed.getMessage()));
@@ -82,11 +89,19 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
 
     /** Syncs the entries with the remote storage and prints a summary. */
     void syncMetadata(CommandRun run, boolean deletes) throws IOException, CommandException {
-        try (RemoteStorage storage = definitions.open(location.storage()); Progress progress = run.progress("syncing metadata", "objects")) {
-            Map<Action, Integer> counts = new MetadataSync(filer, storage, path, location).run(deletes, () -> progress.add(1, 0));
-            run.out().println(path + ": " + counts.getOrDefault(Action.CREATE, 0) + " created, " + counts.getOrDefault(Action.UPDATE, 0) + " updated, " + counts.getOrDefault(Action.DELETE, 0) + " deleted, " + counts.getOrDefault(Action.SAME, 0) + " unchanged, " + counts.getOrDefault(Action.KEEP, 0) + " skipped (modified locally)");
+        try (RemoteStorage storage = definitions.open(location.storage());
+                Progress progress = run.progress("syncing metadata", "objects")) {
+            Map<Action, Integer> counts =
+                    new MetadataSync(filer, storage, path, location).run(deletes, () -> progress.add(1, 0));
+            run.out()
+                    .println(path + ": " + counts.getOrDefault(Action.CREATE, 0) + " created, "
+                            + counts.getOrDefault(Action.UPDATE, 0) + " updated, "
+                            + counts.getOrDefault(Action.DELETE, 0) + " deleted, " + counts.getOrDefault(Action.SAME, 0)
+                            + " unchanged, " + counts.getOrDefault(Action.KEEP, 0) + " skipped (modified locally)");
             int unusable = counts.getOrDefault(Action.UNUSABLE, 0);
-            if (unusable > 0) throw new CommandException(unusable + " objects were skipped because their keys are not valid file paths");
+            if (unusable > 0)
+                throw new CommandException(
+                        unusable + " objects were skipped because their keys are not valid file paths");
         }
     }
 
@@ -94,8 +109,11 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
     Map<String, String> objects() throws IOException, CommandException {
         Map<String, String> etags = new HashMap<>();
         try (RemoteStorage storage = definitions.open(location.storage())) {
-            storage.list(location.bucket(), location.key(),
-                    object -> etags.put(path + "/" + object.key().substring(location.key().length()), object.etag()));
+            storage.list(
+                    location.bucket(),
+                    location.key(),
+                    object -> etags.put(
+                            path + "/" + object.key().substring(location.key().length()), object.etag()));
         }
         return etags;
     }

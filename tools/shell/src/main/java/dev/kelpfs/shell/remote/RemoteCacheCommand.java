@@ -52,12 +52,15 @@ public final class RemoteCacheCommand implements ShellCommand {
         MountedDirectory.run(run, directory -> {
             if (!isDryRun) directory.syncMetadata(run, run.flags().isOn("deleteLocalExtra"));
             if (!run.flags().isOn("cacheContent")) return;
-            if (isDryRun) directory.visit(missing(filter, (parent, file) -> run.out().println("CACHE: " + parent + "/" + file.getName())));
+            if (isDryRun)
+                directory.visit(missing(
+                        filter, (parent, file) -> run.out().println("CACHE: " + parent + "/" + file.getName())));
             else fetch(run, directory, filter);
         });
     }
 
-    private static void fetch(CommandRun run, MountedDirectory directory, FileFilter filter) throws IOException, CommandException {
+    private static void fetch(CommandRun run, MountedDirectory directory, FileFilter filter)
+            throws IOException, CommandException {
         // Listing twice is cheap compared to fetching content, and gives the totals for the time estimate.
         long[] all = new long[2];
         directory.visit(missing(filter, (_, file) -> {
@@ -87,7 +90,9 @@ public final class RemoteCacheCommand implements ShellCommand {
     /** Wraps a visitor so that it sees only matching files that are not cached. */
     private static MountedDirectory.FileVisitor missing(FileFilter filter, MountedDirectory.FileVisitor visitor) {
         return (parent, file) -> {
-            boolean isCached = file.getChunksCount() > 0 || file.getContent().size() > 0 || file.getRemoteEntry().getRemoteSize() == 0;
+            boolean isCached = file.getChunksCount() > 0
+                    || file.getContent().size() > 0
+                    || file.getRemoteEntry().getRemoteSize() == 0;
             if (!isCached && filter.matches(file)) visitor.visit(parent, file);
         };
     }

@@ -28,15 +28,29 @@ public final class RemoteConfigureCommand implements ShellCommand {
     /** Flags whose field has a different name. */
     private static final Map<String, String> FIELDS =
             Map.of("gcs.appCredentialsFile", "gcs_google_application_credentials", "gcs.projectId", "gcs_project_id");
+
     private static final List<String> KEYS = List.of("access_key", "secret_key", "endpoint", "region");
     private static final Map<String, List<String>> PROVIDERS = new LinkedHashMap<>(Map.of(
-            "b2", List.of("key_id", "application_key", "endpoint", "region"),
-            "tencent", List.of("secret_id", "secret_key", "endpoint"),
-            "filebase", List.of("access_key", "secret_key", "endpoint"),
-            "storj", List.of("access_key", "secret_key", "endpoint"),
-            "azure", List.of("account_name", "account_key", "endpoint"),
-            "gcs", List.of("appCredentialsFile", "projectId"),
-            "aliyun", KEYS, "baidu", KEYS, "wasabi", KEYS, "contabo", KEYS));
+            "b2",
+            List.of("key_id", "application_key", "endpoint", "region"),
+            "tencent",
+            List.of("secret_id", "secret_key", "endpoint"),
+            "filebase",
+            List.of("access_key", "secret_key", "endpoint"),
+            "storj",
+            List.of("access_key", "secret_key", "endpoint"),
+            "azure",
+            List.of("account_name", "account_key", "endpoint"),
+            "gcs",
+            List.of("appCredentialsFile", "projectId"),
+            "aliyun",
+            KEYS,
+            "baidu",
+            KEYS,
+            "wasabi",
+            KEYS,
+            "contabo",
+            KEYS));
     private static final Set<String> SECRETS = Set.of("key", "credentials", "id");
 
     @Override
@@ -62,7 +76,8 @@ public final class RemoteConfigureCommand implements ShellCommand {
     public FlagTable flags() {
         List<Flag> flags = new ArrayList<>(List.of(
                 Flag.text("name", "", "name of the remote storage; letters and digits only"),
-                Flag.text("type", "s3", "s3, azure, gcs, b2, aliyun, tencent, baidu, wasabi, filebase, storj or contabo"),
+                Flag.text(
+                        "type", "s3", "s3, azure, gcs, b2, aliyun, tencent, baidu, wasabi, filebase, storj or contabo"),
                 Flag.toggle("delete", false, "delete the configuration"),
                 Flag.text("s3.access_key", "", "access key; leave empty for anonymous access"),
                 Flag.text("s3.secret_key", "", "secret key"),
@@ -72,7 +87,8 @@ public final class RemoteConfigureCommand implements ShellCommand {
                 Flag.toggle("s3.force_path_style", true, "use path-style bucket addressing"),
                 Flag.toggle("s3.v4_signature", false, "no effect; requests always use Signature Version 4"),
                 Flag.toggle("s3.support_tagging", true, "whether the service supports object tagging")));
-        PROVIDERS.forEach((provider, keys) -> keys.forEach(key -> flags.add(Flag.text(provider + "." + key, "", key.replace('_', ' ')))));
+        PROVIDERS.forEach((provider, keys) ->
+                keys.forEach(key -> flags.add(Flag.text(provider + "." + key, "", key.replace('_', ' ')))));
         return FlagTable.bare(flags);
     }
 
@@ -81,14 +97,16 @@ public final class RemoteConfigureCommand implements ShellCommand {
         run.rejectArguments();
         FlagValues flags = run.flags();
         try {
-            RemoteDefinitions definitions = new RemoteDefinitions(run.session().filer().client(), run.session().clock());
+            RemoteDefinitions definitions = new RemoteDefinitions(
+                    run.session().filer().client(), run.session().clock());
             String name = flags.text("name");
             if (name.isEmpty()) {
                 for (RemoteConf storage : definitions.storages()) run.json(redacted(storage));
                 return;
             }
             if (!name.matches("[A-Za-z][A-Za-z0-9]*")) {
-                throw new CommandException("-name must start with a letter and contain only letters and digits, got \"" + name + "\"");
+                throw new CommandException(
+                        "-name must start with a letter and contain only letters and digits, got \"" + name + "\"");
             }
             if (flags.isOn("delete")) definitions.delete(name);
             else definitions.save(definition(flags));
@@ -101,17 +119,23 @@ public final class RemoteConfigureCommand implements ShellCommand {
     private RemoteConf definition(FlagValues flags) throws CommandException, IOException {
         String type = flags.text("type");
         if (!type.equals("s3") && !PROVIDERS.containsKey(type)) {
-            throw new CommandException("-type must be s3 or one of " + String.join(", ", PROVIDERS.keySet()) + ", got \"" + type + "\"");
+            throw new CommandException(
+                    "-type must be s3 or one of " + String.join(", ", PROVIDERS.keySet()) + ", got \"" + type + "\"");
         }
-        RemoteConf.Builder storage = RemoteConf.newBuilder().setName(flags.text("name")).setType(type);
+        RemoteConf.Builder storage =
+                RemoteConf.newBuilder().setName(flags.text("name")).setType(type);
         for (Flag flag : flags().flags()) {
             if (!flag.name().startsWith(type + ".")) {
                 if (flag.name().indexOf('.') < 0 || !flags.isGiven(flag.name())) continue;
                 throw new CommandException("-" + flag.name() + " does not apply to -type=" + type);
             }
-            String field = PREFIXES.getOrDefault(type, type) + flag.name().substring(type.length()).replace('.', '_');
-            FieldDescriptor target = RemoteConf.getDescriptor().findFieldByName(FIELDS.getOrDefault(flag.name(), field));
-            storage.setField(target, target.getJavaType() == JavaType.BOOLEAN ? flags.isOn(flag.name()) : flags.text(flag.name()));
+            String field = PREFIXES.getOrDefault(type, type)
+                    + flag.name().substring(type.length()).replace('.', '_');
+            FieldDescriptor target =
+                    RemoteConf.getDescriptor().findFieldByName(FIELDS.getOrDefault(flag.name(), field));
+            storage.setField(
+                    target,
+                    target.getJavaType() == JavaType.BOOLEAN ? flags.isOn(flag.name()) : flags.text(flag.name()));
         }
         String credentials = storage.getGcsGoogleApplicationCredentials();
         // Embed the file's contents, since filers need them and may run on other hosts.
@@ -135,7 +159,8 @@ public final class RemoteConfigureCommand implements ShellCommand {
         Map<String, Object> redacted = new LinkedHashMap<>();
         storage.getAllFields().forEach((field, value) -> {
             String last = field.getName().substring(field.getName().lastIndexOf('_') + 1);
-            redacted.put(field.getName(), SECRETS.contains(last) && !field.getName().endsWith("project_id") ? "***" : value);
+            redacted.put(
+                    field.getName(), SECRETS.contains(last) && !field.getName().endsWith("project_id") ? "***" : value);
         });
         return redacted;
     }

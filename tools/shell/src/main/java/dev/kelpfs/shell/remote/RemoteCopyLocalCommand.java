@@ -39,7 +39,10 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
         List<Flag> flags = new ArrayList<>(FileFilter.FLAGS);
         flags.add(Flag.text("dir", "", "mounted directory or one of its subdirectories"));
         flags.add(Flag.toggle("forceUpdate", false, "also upload files that exist remotely, overwriting them"));
-        flags.add(Flag.toggle("delete", false, "also delete remote objects that have no local file; only the name filters apply to them"));
+        flags.add(Flag.toggle(
+                "delete",
+                false,
+                "also delete remote objects that have no local file; only the name filters apply to them"));
         flags.add(Flag.toggle("dryRun", false, "only list the planned operations"));
         flags.add(Flag.integer("concurrent", 0, "upload concurrency")
                 .unneeded("files are uploaded one at a time; weed filer.remote.sync uploads 32 in parallel"));
@@ -52,11 +55,16 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
         FileFilter filter = FileFilter.of(run);
         String directory = MountedDirectory.path(run);
         try (BucketUpdate update = BucketUpdate.of(
-                run.session().filer().client(), directory, run.flags().isOn("forceUpdate"), filter::matches, run.session().ticker())) {
+                run.session().filer().client(),
+                directory,
+                run.flags().isOn("forceUpdate"),
+                filter::matches,
+                run.session().ticker())) {
             List<String> failed = new ArrayList<>();
             int uploaded = each(run, "COPY", update.uploads(), update::upload, failed);
             if (!failed.isEmpty()) {
-                throw new CommandException("failed to upload " + failed.size() + " files, including " + failed.getFirst() + "; nothing was deleted");
+                throw new CommandException("failed to upload " + failed.size() + " files, including "
+                        + failed.getFirst() + "; nothing was deleted");
             }
             List<String> surplus = run.flags().isOn("delete") ? update.surplus() : List.of();
             surplus = surplus.stream().filter(filter::matchesName).toList();

@@ -7,8 +7,8 @@ import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.remote.RemoteStorages;
-import dev.kelpfs.shell.setting.SharedSettings;
 import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.shell.setting.SharedSettings;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
@@ -48,7 +48,9 @@ final class RemoteDefinitions {
         try {
             return RemoteConf.parseFrom(file.getContent());
         } catch (InvalidProtocolBufferException corrupt) {
-            throw new IOException("cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + corrupt.getMessage(), corrupt);
+            throw new IOException(
+                    "cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + corrupt.getMessage(),
+                    corrupt);
         }
     }
 
@@ -59,7 +61,9 @@ final class RemoteDefinitions {
      */
     RemoteStorage open(String name) throws IOException, CommandException {
         Optional<Entry> file = filer.find(RemoteMounts.DIRECTORY + "/" + name + RemoteMounts.CONFIGURATION_SUFFIX);
-        if (file.isEmpty()) throw new CommandException("remote storage " + name + " not found; use remote.configure to list or create one");
+        if (file.isEmpty())
+            throw new CommandException(
+                    "remote storage " + name + " not found; use remote.configure to list or create one");
         return RemoteStorages.open(parse(file.get()), EndpointPolicy.ANY);
     }
 
@@ -68,16 +72,24 @@ final class RemoteDefinitions {
     }
 
     void delete(String name) throws IOException {
-        if (filer.find(RemoteMounts.DIRECTORY + "/" + name + RemoteMounts.CONFIGURATION_SUFFIX).isEmpty()) {
-            throw new IOException("remote storage " + name + " not found; run remote.configure without flags to list the configurations");
+        if (filer.find(RemoteMounts.DIRECTORY + "/" + name + RemoteMounts.CONFIGURATION_SUFFIX)
+                .isEmpty()) {
+            throw new IOException("remote storage " + name
+                    + " not found; run remote.configure without flags to list the configurations");
         }
         List<String> using = mounts().all().entrySet().stream()
-                .filter(mount -> mount.getValue().getName().equals(name)).map(Map.Entry::getKey).toList();
+                .filter(mount -> mount.getValue().getName().equals(name))
+                .map(Map.Entry::getKey)
+                .toList();
         if (!using.isEmpty()) {
-            throw new IOException(name + " is still mounted at " + String.join(", ", using) + ", where files would become unreadable; run remote.unmount first");
+            throw new IOException(name + " is still mounted at " + String.join(", ", using)
+                    + ", where files would become unreadable; run remote.unmount first");
         }
         filer.delete(DeleteEntryRequest.newBuilder()
-                .setDirectory(RemoteMounts.DIRECTORY).setName(name + RemoteMounts.CONFIGURATION_SUFFIX).setIsDeleteData(true).build());
+                .setDirectory(RemoteMounts.DIRECTORY)
+                .setName(name + RemoteMounts.CONFIGURATION_SUFFIX)
+                .setIsDeleteData(true)
+                .build());
     }
 
     RemoteMounts mounts() throws IOException {
@@ -93,18 +105,35 @@ final class RemoteDefinitions {
     }
 
     void mount(String directory, RemoteStorageLocation location) throws CommandException, IOException {
-        mappingFile().change(now -> RemoteStorageMapping.parseFrom(now).toBuilder().putMappings(directory, location).build().toByteArray());
+        mappingFile()
+                .change(now -> RemoteStorageMapping.parseFrom(now).toBuilder()
+                        .putMappings(directory, location)
+                        .build()
+                        .toByteArray());
     }
 
     void unmount(String directory) throws CommandException, IOException {
-        mappingFile().change(now -> RemoteStorageMapping.parseFrom(now).toBuilder().removeMappings(directory).build().toByteArray());
+        mappingFile()
+                .change(now -> RemoteStorageMapping.parseFrom(now).toBuilder()
+                        .removeMappings(directory)
+                        .build()
+                        .toByteArray());
     }
 
     private void write(String name, ByteString content) throws IOException {
         long now = clock.instant().getEpochSecond();
-        Entry file = Entry.newBuilder().setName(name).setContent(content)
-                .setAttributes(FuseAttributes.newBuilder().setFileMode(MODE).setMtime(now).setCrtime(now).setFileSize(content.size()))
+        Entry file = Entry.newBuilder()
+                .setName(name)
+                .setContent(content)
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setFileMode(MODE)
+                        .setMtime(now)
+                        .setCrtime(now)
+                        .setFileSize(content.size()))
                 .build();
-        filer.create(CreateEntryRequest.newBuilder().setDirectory(RemoteMounts.DIRECTORY).setEntry(file).build());
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(RemoteMounts.DIRECTORY)
+                .setEntry(file)
+                .build());
     }
 }

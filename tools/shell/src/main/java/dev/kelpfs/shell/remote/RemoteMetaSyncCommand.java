@@ -40,6 +40,7 @@ public final class RemoteMetaSyncCommand implements ShellCommand {
 
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
-        MountedDirectory.run(run, directory -> directory.syncMetadata(run, run.flags().isOn("delete")));
+        MountedDirectory.run(
+                run, directory -> directory.syncMetadata(run, run.flags().isOn("delete")));
     }
 }

@@ -56,7 +56,8 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
         run.rejectArguments();
         FilerClient filer = run.session().filer().client();
-        RemoteDefinitions definitions = new RemoteDefinitions(filer, run.session().clock());
+        RemoteDefinitions definitions =
+                new RemoteDefinitions(filer, run.session().clock());
         String storage = run.required("remote");
         Map<String, String> bucketsByPath = new TreeMap<>();
         try (RemoteStorage remote = definitions.open(storage)) {
@@ -64,10 +65,13 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
             String parent = filer.configuration().getDirBuckets();
             for (String bucket : remote.buckets()) {
                 if (!matcher.matches(Path.of(bucket))) continue;
-                String name = run.flags().isOn("trimBucketSuffix") ? RANDOM_SUFFIX.matcher(bucket).replaceFirst("") : bucket;
+                String name = run.flags().isOn("trimBucketSuffix")
+                        ? RANDOM_SUFFIX.matcher(bucket).replaceFirst("")
+                        : bucket;
                 String other = bucketsByPath.put(parent + "/" + name, bucket);
                 if (other != null) {
-                    throw new CommandException(other + " and " + bucket + " would both be mounted as " + name + "; use -trimBucketSuffix=false");
+                    throw new CommandException(other + " and " + bucket + " would both be mounted as " + name
+                            + "; use -trimBucketSuffix=false");
                 }
             }
         }
@@ -75,18 +79,29 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
         for (Map.Entry<String, String> each : bucketsByPath.entrySet()) {
             run.out().println(each.getKey() + " " + storage + "/" + each.getValue());
             if (!run.flags().isOn("apply")) continue;
-            RemoteMountCommand.mount(run, filer, definitions, each.getKey(),
-                    RemoteStorageLocation.newBuilder().setName(storage).setBucket(each.getValue()).setPath("/").build(), false);
+            RemoteMountCommand.mount(
+                    run,
+                    filer,
+                    definitions,
+                    each.getKey(),
+                    RemoteStorageLocation.newBuilder()
+                            .setName(storage)
+                            .setBucket(each.getValue())
+                            .setPath("/")
+                            .build(),
+                    false);
         }
         if (bucketsByPath.isEmpty()) run.out().println("no unmounted buckets found in " + storage);
-        else if (!run.flags().isOn("apply")) run.out().println("dry run: nothing mounted; use -apply to mount the buckets");
+        else if (!run.flags().isOn("apply"))
+            run.out().println("dry run: nothing mounted; use -apply to mount the buckets");
     }
 
     private static PathMatcher matcher(String pattern) throws CommandException {
         try {
             return pattern.isEmpty() ? name -> true : FileSystems.getDefault().getPathMatcher("glob:" + pattern);
         } catch (PatternSyntaxException invalid) {
-            throw new CommandException("-bucketPattern is not a valid glob pattern (e.g. photos-*): " + invalid.getMessage());
+            throw new CommandException(
+                    "-bucketPattern is not a valid glob pattern (e.g. photos-*): " + invalid.getMessage());
         }
     }
 }

@@ -26,6 +26,7 @@ public final class RemoteMountCommand implements ShellCommand {
     private static final int DIRECTORY_MODE = 1 << 31 | 0771;
     /** Limits on the search for a probe file, which verifies that the filer can read the remote storage. */
     private static final int PROBED_ENTRIES = 1000;
+
     private static final int PROBED_DEPTH = 10;
     private static final long PROBED_BYTES = 1 << 20;
 
@@ -65,17 +66,26 @@ public final class RemoteMountCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         FilerClient filer = run.session().filer().client();
-        RemoteDefinitions definitions = new RemoteDefinitions(filer, run.session().clock());
+        RemoteDefinitions definitions =
+                new RemoteDefinitions(filer, run.session().clock());
         try {
             if (run.flags().text("dir").isEmpty()) list(run, definitions);
-            else mount(run, filer, definitions, MountedDirectory.path(run), location(run.required("remote")), run.flags().isOn("nonempty"));
+            else
+                mount(
+                        run,
+                        filer,
+                        definitions,
+                        MountedDirectory.path(run),
+                        location(run.required("remote")),
+                        run.flags().isOn("nonempty"));
         } catch (IOException failed) {
             throw new CommandException(String.valueOf(failed.getMessage()));
         }
     }
 
     private static void list(CommandRun run, RemoteDefinitions definitions) throws IOException {
-        for (Map.Entry<String, RemoteStorageLocation> mount : definitions.mounts().all().entrySet()) {
+        for (Map.Entry<String, RemoteStorageLocation> mount :
+                definitions.mounts().all().entrySet()) {
             run.out().println(mount.getKey() + " " + text(mount.getValue()));
         }
     }
@@ -90,20 +100,27 @@ public final class RemoteMountCommand implements ShellCommand {
      * @param mayHaveFiles whether the directory may be non-empty
      */
     static void mount(
-            CommandRun run, FilerClient filer, RemoteDefinitions definitions, String path, RemoteStorageLocation location,
-            boolean mayHaveFiles) throws IOException, CommandException {
+            CommandRun run,
+            FilerClient filer,
+            RemoteDefinitions definitions,
+            String path,
+            RemoteStorageLocation location,
+            boolean mayHaveFiles)
+            throws IOException, CommandException {
         try (RemoteStorage storage = definitions.open(location.getName())) {
             if (!storage.buckets().contains(location.getBucket())) {
                 throw new CommandException("bucket " + location.getBucket() + " not found in " + location.getName());
             }
         }
-        if (definitions.mounts().all().containsKey(path)) throw new CommandException(path + " is already mounted; see remote.unmount");
+        if (definitions.mounts().all().containsKey(path))
+            throw new CommandException(path + " is already mounted; see remote.unmount");
         if (!mayHaveFiles && !filer.list(path, "", "", 1).isEmpty()) {
             throw new CommandException(path + " is not empty; use -nonempty to mount anyway and keep its files");
         }
         createDirectory(run, filer, path, location.getName());
         definitions.mount(path, location);
-        MountedDirectory directory = new MountedDirectory(filer, definitions, path, definitions.mounts().locate(path).orElseThrow());
+        MountedDirectory directory = new MountedDirectory(
+                filer, definitions, path, definitions.mounts().locate(path).orElseThrow());
         directory.syncMetadata(run, false);
         requireReadable(filer, path);
     }
@@ -118,7 +135,9 @@ public final class RemoteMountCommand implements ShellCommand {
         try {
             filer.fetchRemote(probe.get());
         } catch (IOException unreadable) {
-            throw new CommandException("metadata for " + path + " was synced, but the filer cannot read its files: " + unreadable.getMessage() + "; fix the problem, or undo the mount with remote.unmount -dir=" + path);
+            throw new CommandException("metadata for " + path + " was synced, but the filer cannot read its files: "
+                    + unreadable.getMessage() + "; fix the problem, or undo the mount with remote.unmount -dir="
+                    + path);
         }
     }
 
@@ -128,29 +147,42 @@ public final class RemoteMountCommand implements ShellCommand {
         for (int depth = 0; depth < PROBED_DEPTH; depth++) {
             List<Entry> entries = filer.list(directory, "", "", PROBED_ENTRIES);
             Optional<Entry> smallest = entries.stream()
-                    .filter(entry -> !entry.getIsDirectory() && entry.getRemoteEntry().getRemoteSize() > 0)
-                    .min(Comparator.comparingLong(entry -> entry.getRemoteEntry().getRemoteSize()));
+                    .filter(entry ->
+                            !entry.getIsDirectory() && entry.getRemoteEntry().getRemoteSize() > 0)
+                    .min(Comparator.comparingLong(
+                            entry -> entry.getRemoteEntry().getRemoteSize()));
             if (smallest.isPresent() && smallest.get().getRemoteEntry().getRemoteSize() <= PROBED_BYTES) {
                 return Optional.of(directory + "/" + smallest.get().getName());
             }
-            Optional<Entry> subdirectory = entries.stream().filter(Entry::getIsDirectory).findFirst();
+            Optional<Entry> subdirectory =
+                    entries.stream().filter(Entry::getIsDirectory).findFirst();
             if (subdirectory.isEmpty()) return Optional.empty();
             directory += "/" + subdirectory.get().getName();
         }
         return Optional.empty();
     }
 
-    private static void createDirectory(CommandRun run, FilerClient filer, String path, String storage) throws IOException {
+    private static void createDirectory(CommandRun run, FilerClient filer, String path, String storage)
+            throws IOException {
         if (filer.find(path).isPresent()) return;
         int slash = path.lastIndexOf('/');
         Instant now = run.session().clock().instant();
         // Deletions before this time are not propagated to the remote storage.
-        FuseAttributes.Builder attributes = FuseAttributes.newBuilder().setFileMode(DIRECTORY_MODE).setMtime(now.getEpochSecond())
-                .setCrtime(now.getEpochSecond()).setCrtimeNs(now.getNano());
-        Entry directory = Entry.newBuilder().setName(path.substring(slash + 1)).setIsDirectory(true)
+        FuseAttributes.Builder attributes = FuseAttributes.newBuilder()
+                .setFileMode(DIRECTORY_MODE)
+                .setMtime(now.getEpochSecond())
+                .setCrtime(now.getEpochSecond())
+                .setCrtimeNs(now.getNano());
+        Entry directory = Entry.newBuilder()
+                .setName(path.substring(slash + 1))
+                .setIsDirectory(true)
                 .setAttributes(attributes)
-                .setRemoteEntry(RemoteEntry.newBuilder().setStorageName(storage)).build();
-        filer.create(CreateEntryRequest.newBuilder().setDirectory(slash == 0 ? "/" : path.substring(0, slash)).setEntry(directory).build());
+                .setRemoteEntry(RemoteEntry.newBuilder().setStorageName(storage))
+                .build();
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(slash == 0 ? "/" : path.substring(0, slash))
+                .setEntry(directory)
+                .build());
     }
 
     private static RemoteStorageLocation location(String text) throws CommandException {
@@ -158,7 +190,10 @@ public final class RemoteMountCommand implements ShellCommand {
         if (parts.length < 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
             throw new CommandException("-remote must be storage/bucket or storage/bucket/path, got \"" + text + "\"");
         }
-        return RemoteStorageLocation.newBuilder().setName(parts[0]).setBucket(parts[1]).setPath(parts.length == 2 ? "/" : "/" + parts[2])
+        return RemoteStorageLocation.newBuilder()
+                .setName(parts[0])
+                .setBucket(parts[1])
+                .setPath(parts.length == 2 ? "/" : "/" + parts[2])
                 .build();
     }
 }

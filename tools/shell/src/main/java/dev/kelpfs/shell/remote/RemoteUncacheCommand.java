@@ -56,7 +56,8 @@ public final class RemoteUncacheCommand implements ShellCommand {
             try (Progress progress = run.progress("scanning", "files")) {
                 directory.visit((parent, file) -> {
                     progress.add(1, 0);
-                    boolean isInBoth = file.getChunksCount() > 0 && MetadataRule.isUnchanged(file)
+                    boolean isInBoth = file.getChunksCount() > 0
+                            && MetadataRule.isUnchanged(file)
                             && file.getRemoteEntry().getLastLocalSyncTsNs() > 0;
                     if (!isInBoth || !filter.matches(file)) return;
                     if (!file.getRemoteEntry().getRemoteETag().equals(objects.get(parent + "/" + file.getName()))) {
@@ -68,18 +69,31 @@ public final class RemoteUncacheCommand implements ShellCommand {
                 });
             }
             if (localOnly[0] > 0) {
-                run.out().println("kept " + localOnly[0] + " cached files whose content no longer exists in " + directory.location().storage() + "; see remote.meta.sync");
+                run.out()
+                        .println("kept " + localOnly[0] + " cached files whose content no longer exists in "
+                                + directory.location().storage() + "; see remote.meta.sync");
             }
-            run.out().println(directory.path() + ": evicted " + freed[0] + " files; their content is now only in " + directory.location().storage());
+            run.out()
+                    .println(directory.path() + ": evicted " + freed[0] + " files; their content is now only in "
+                            + directory.location().storage());
         });
     }
 
     /** Builds the eviction request, which is rejected if the file was modified after it was listed. */
     private static UpdateEntryRequest request(String directory, Entry file) {
-        Entry without = file.toBuilder().clearChunks()
-                .setRemoteEntry(file.getRemoteEntry().toBuilder().setLastLocalSyncTsNs(0)).build();
-        Clause unchanged = Clause.newBuilder().setKind(Kind.IF_UNMODIFIED_SINCE).setUnixTime(file.getAttributes().getMtime()).build();
-        return UpdateEntryRequest.newBuilder().setDirectory(directory).setEntry(without)
-                .setCondition(WriteCondition.newBuilder().addClauses(unchanged)).addSignatures(RemoteMounts.SIGNATURE).build();
+        Entry without = file.toBuilder()
+                .clearChunks()
+                .setRemoteEntry(file.getRemoteEntry().toBuilder().setLastLocalSyncTsNs(0))
+                .build();
+        Clause unchanged = Clause.newBuilder()
+                .setKind(Kind.IF_UNMODIFIED_SINCE)
+                .setUnixTime(file.getAttributes().getMtime())
+                .build();
+        return UpdateEntryRequest.newBuilder()
+                .setDirectory(directory)
+                .setEntry(without)
+                .setCondition(WriteCondition.newBuilder().addClauses(unchanged))
+                .addSignatures(RemoteMounts.SIGNATURE)
+                .build();
     }
 }

@@ -56,12 +56,17 @@ public final class RemoteUnmountCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         MountedDirectory.run(run, directory -> {
             if (!directory.definitions().mounts().all().containsKey(directory.path())) {
-                throw new CommandException(directory.path() + " is not a mount point; unmount the mounted directory itself");
+                throw new CommandException(
+                        directory.path() + " is not a mount point; unmount the mounted directory itself");
             }
             boolean isForced = run.flags().isOn("force");
             Set<String> localOnly = localOnly(directory, isForced);
             if (!localOnly.isEmpty() && !isForced) {
-                throw new CommandException(localOnly.size() + " files have local changes that were not written back, or were deleted or overwritten in " + directory.location().storage() + ", including " + String.join(", ", localOnly.stream().limit(MAX_LISTED).toList()) + "; run weed filer.remote.sync, or use -force to unmount and keep them");
+                throw new CommandException(localOnly.size()
+                        + " files have local changes that were not written back, or were deleted or overwritten in "
+                        + directory.location().storage() + ", including "
+                        + String.join(", ", localOnly.stream().limit(MAX_LISTED).toList())
+                        + "; run weed filer.remote.sync, or use -force to unmount and keep them");
             }
             // Remove the mount first, so that the file deletions are not replicated to the remote storage.
             directory.definitions().unmount(directory.path());
@@ -76,13 +81,15 @@ public final class RemoteUnmountCommand implements ShellCommand {
      *
      * @param isForced whether to tolerate an unreachable remote storage
      */
-    private static Set<String> localOnly(MountedDirectory directory, boolean isForced) throws IOException, CommandException {
+    private static Set<String> localOnly(MountedDirectory directory, boolean isForced)
+            throws IOException, CommandException {
         Set<String> changed = new LinkedHashSet<>();
         Map<String, String> cached = new LinkedHashMap<>();
         directory.visit((parent, file) -> {
             String path = parent + "/" + file.getName();
             if (!MetadataRule.isUnchanged(file)) changed.add(path);
-            else if (file.getChunksCount() > 0) cached.put(path, file.getRemoteEntry().getRemoteETag());
+            else if (file.getChunksCount() > 0)
+                cached.put(path, file.getRemoteEntry().getRemoteETag());
         });
         if (cached.isEmpty()) return changed;
         Map<String, String> objects = Map.of();
@@ -98,7 +105,8 @@ public final class RemoteUnmountCommand implements ShellCommand {
     }
 
     /** Removes the files that came from the remote storage, and then any empty directories. */
-    private static void remove(FilerClient filer, String directory, Set<String> kept, Progress progress) throws IOException {
+    private static void remove(FilerClient filer, String directory, Set<String> kept, Progress progress)
+            throws IOException {
         String last = "";
         List<Entry> page;
         do {
@@ -106,7 +114,8 @@ public final class RemoteUnmountCommand implements ShellCommand {
             for (Entry entry : page) {
                 last = entry.getName();
                 if (entry.getIsDirectory()) remove(filer, directory + "/" + entry.getName(), kept, progress);
-                boolean existsRemotely = MetadataRule.isUnchanged(entry) && !kept.contains(directory + "/" + entry.getName());
+                boolean existsRemotely =
+                        MetadataRule.isUnchanged(entry) && !kept.contains(directory + "/" + entry.getName());
                 if (entry.getIsDirectory() || existsRemotely) delete(filer, directory, entry);
                 progress.add(1, 0);
             }
@@ -117,9 +126,13 @@ public final class RemoteUnmountCommand implements ShellCommand {
         try {
             // Keep a file that is modified concurrently.
             filer.delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(directory).setName(entry.getName()).setIsDeleteData(true)
-                    .setIfNotModifiedAfter(entry.getIsDirectory() ? 0 : entry.getAttributes().getMtime())
-                    .addSignatures(RemoteMounts.SIGNATURE).build());
+                    .setDirectory(directory)
+                    .setName(entry.getName())
+                    .setIsDeleteData(true)
+                    .setIfNotModifiedAfter(
+                            entry.getIsDirectory() ? 0 : entry.getAttributes().getMtime())
+                    .addSignatures(RemoteMounts.SIGNATURE)
+                    .build());
         } catch (FilerException rejected) {
             if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
         }

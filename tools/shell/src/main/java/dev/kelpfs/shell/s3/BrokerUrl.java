@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BrokerUrl {
     /** The plaintext and TLS schemes of each broker type. */
-    private static final Map<String, List<String>> SCHEMES = Map.of("nats", List.of("nats", "tls"), "amqp", List.of("amqp", "amqps"));
+    private static final Map<String, List<String>> SCHEMES =
+            Map.of("nats", List.of("nats", "tls"), "amqp", List.of("amqp", "amqps"));
 
     private BrokerUrl() {}
 
@@ -55,12 +56,15 @@ final class BrokerUrl {
         boolean hasPath = schemes.contains("amqp");
         try {
             URI url = new URI(text);
-            boolean isPlain = url.getRawQuery() == null && url.getRawFragment() == null && (hasPath || url.getRawPath().length() < 2);
+            boolean isPlain = url.getRawQuery() == null
+                    && url.getRawFragment() == null
+                    && (hasPath || url.getRawPath().length() < 2);
             if (url.getHost() != null && schemes.contains(url.getScheme()) && isPlain) return url;
         } catch (URISyntaxException invalid) {
             // Drop the exception: its message contains the whole URL, and the one below is sufficient.
         }
-        throw new CommandException("-url must have the form " + schemes.getFirst() + "://user:password@host:port" + (hasPath ? "/virtual-host" : "") + "; use " + schemes.getLast() + ":// for TLS");
+        throw new CommandException("-url must have the form " + schemes.getFirst() + "://user:password@host:port"
+                + (hasPath ? "/virtual-host" : "") + "; use " + schemes.getLast() + ":// for TLS");
     }
 
     /**

@@ -34,27 +34,55 @@ public final class BucketCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.bucket.list", "list buckets", "Lists all buckets with their size, quota and owner.",
-                        List.of(CommandRun.FORMAT), BucketCommands::list),
-                new SimpleCommand("s3.bucket.create", "create a bucket",
-                        "Creates a bucket. -withLock enables Object Lock and versioning.\nExample:" + " s3.bucket.create -name=pictures -owner=anna",
-                        List.of(NAME, Flag.text("owner", "", "user that owns the bucket"),
+                new SimpleCommand(
+                        "s3.bucket.list",
+                        "list buckets",
+                        "Lists all buckets with their size, quota and owner.",
+                        List.of(CommandRun.FORMAT),
+                        BucketCommands::list),
+                new SimpleCommand(
+                        "s3.bucket.create",
+                        "create a bucket",
+                        "Creates a bucket. -withLock enables Object Lock and versioning.\nExample:"
+                                + " s3.bucket.create -name=pictures -owner=anna",
+                        List.of(
+                                NAME,
+                                Flag.text("owner", "", "user that owns the bucket"),
                                 Flag.toggle("withLock", false, "enable Object Lock; cannot be disabled later")),
                         BucketCommands::create),
-                new SimpleCommand("s3.bucket.delete", "delete a bucket and all its objects",
-                        "Deletes a bucket and all its contents. Fails if any object is protected by Object" + " Lock.", List.of(NAME), BucketCommands::delete),
-                new SimpleCommand("s3.bucket.owner", "show or set a bucket's owner",
-                        "Shows the bucket owner. Use -owner to set it, or -delete to remove it.\nExample:" + " s3.bucket.owner -name=pictures -owner=anna",
-                        List.of(NAME, Flag.text("owner", "", "new owner"), Flag.toggle("delete", false, "remove the owner")),
+                new SimpleCommand(
+                        "s3.bucket.delete",
+                        "delete a bucket and all its objects",
+                        "Deletes a bucket and all its contents. Fails if any object is protected by Object Lock.",
+                        List.of(NAME),
+                        BucketCommands::delete),
+                new SimpleCommand(
+                        "s3.bucket.owner",
+                        "show or set a bucket's owner",
+                        "Shows the bucket owner. Use -owner to set it, or -delete to remove it.\nExample:"
+                                + " s3.bucket.owner -name=pictures -owner=anna",
+                        List.of(
+                                NAME,
+                                Flag.text("owner", "", "new owner"),
+                                Flag.toggle("delete", false, "remove the owner")),
                         BucketCommands::owner),
-                new SimpleCommand("s3.bucket.versioning", "show or set bucket versioning",
+                new SimpleCommand(
+                        "s3.bucket.versioning",
+                        "show or set bucket versioning",
                         "Shows the versioning status. Use -enable or -suspend to change it.",
-                        List.of(NAME, Flag.toggle("enable", false, "enable versioning"), Flag.toggle("suspend", false, "suspend versioning"),
+                        List.of(
+                                NAME,
+                                Flag.toggle("enable", false, "enable versioning"),
+                                Flag.toggle("suspend", false, "suspend versioning"),
                                 Flag.toggle("status", false, "only show the current status")),
                         BucketCommands::versioning),
-                new SimpleCommand("s3.bucket.lock", "show or enable Object Lock",
-                        "Shows whether Object Lock is enabled on a bucket. -enable turns it on" + " permanently, and also enables versioning.",
-                        List.of(NAME, Flag.toggle("enable", false, "enable Object Lock")), BucketCommands::lock),
+                new SimpleCommand(
+                        "s3.bucket.lock",
+                        "show or enable Object Lock",
+                        "Shows whether Object Lock is enabled on a bucket. -enable turns it on"
+                                + " permanently, and also enables versioning.",
+                        List.of(NAME, Flag.toggle("enable", false, "enable Object Lock")),
+                        BucketCommands::lock),
                 VersionsAudit.command());
     }
 
@@ -63,8 +91,10 @@ public final class BucketCommands {
         Map<String, CollectionTotals.Total> sizes = new HashMap<>();
         String group = run.session().filerGroup().isEmpty() ? "" : run.session().filerGroup() + "_";
         for (CollectionTotals.Total total : CollectionTotals.of(
-                ClusterTopology.fetch(run.session().masters()), CollectionListCommand.names(run.session().masters()))) {
-            if (total.collection().startsWith(group)) sizes.put(total.collection().substring(group.length()), total);
+                ClusterTopology.fetch(run.session().masters()),
+                CollectionListCommand.names(run.session().masters()))) {
+            if (total.collection().startsWith(group))
+                sizes.put(total.collection().substring(group.length()), total);
         }
         return sizes;
     }
@@ -75,8 +105,17 @@ public final class BucketCommands {
         for (Entry bucket : Buckets.of(run).all()) {
             CollectionTotals.Total total = sizes.get(bucket.getName());
             long size = total == null ? 0 : total.size() - total.deletedBytes();
-            buckets.add(Map.of("name", bucket.getName(), "size", size, "files", total == null ? 0 : total.fileCount() - total.deletion(),
-                    "quota", bucket.getQuota(), "owner", Buckets.text(bucket, Buckets.CREATOR)));
+            buckets.add(Map.of(
+                    "name",
+                    bucket.getName(),
+                    "size",
+                    size,
+                    "files",
+                    total == null ? 0 : total.fileCount() - total.deletion(),
+                    "quota",
+                    bucket.getQuota(),
+                    "owner",
+                    Buckets.text(bucket, Buckets.CREATOR)));
         }
         if (run.wantsJson()) {
             run.json(buckets);
@@ -84,11 +123,13 @@ public final class BucketCommands {
         }
         for (Map<String, Object> bucket : buckets) {
             long quota = (long) requireNonNull(bucket.get("quota"));
-            String usage = quota <= 0 ? ""
+            String usage = quota <= 0
+                    ? ""
                     : "\tquota:" + quota + "\tusage:" + 100 * (long) requireNonNull(bucket.get("size")) / quota + "%";
             String owner = "".equals(bucket.get("owner")) ? "" : "\towner:\"" + bucket.get("owner") + "\"";
-            run.out().println("  " + bucket.get("name") + "\tsize:" + bucket.get("size") + "\tfiles:" + bucket.get("files") + usage
-                    + owner);
+            run.out()
+                    .println("  " + bucket.get("name") + "\tsize:" + bucket.get("size") + "\tfiles:"
+                            + bucket.get("files") + usage + owner);
         }
     }
 
@@ -96,15 +137,26 @@ public final class BucketCommands {
         Buckets buckets = Buckets.of(run);
         String name = run.required("name");
         if (!name.matches("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]") || name.contains("..") || name.matches("[0-9.]+")) {
-            throw new CommandException("bucket names must be 3 to 63 lowercase letters, digits, dots and hyphens, got \"" + name + "\"");
+            throw new CommandException(
+                    "bucket names must be 3 to 63 lowercase letters, digits, dots and hyphens, got \"" + name + "\"");
         }
         long now = run.session().clock().instant().getEpochSecond();
-        Entry.Builder bucket = Entry.newBuilder().setName(name).setIsDirectory(true)
-                .setAttributes(FuseAttributes.newBuilder().setMtime(now).setCrtime(now).setFileMode(EntryMode.DIRECTORY | 0777));
+        Entry.Builder bucket = Entry.newBuilder()
+                .setName(name)
+                .setIsDirectory(true)
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setMtime(now)
+                        .setCrtime(now)
+                        .setFileMode(EntryMode.DIRECTORY | 0777));
         String owner = run.flags().text("owner");
         if (!owner.isEmpty()) setOwner(run, bucket, owner);
         if (run.flags().isOn("withLock")) enableLock(bucket);
-        buckets.filer().create(CreateEntryRequest.newBuilder().setDirectory(buckets.directory()).setEntry(bucket).setOExcl(true).build());
+        buckets.filer()
+                .create(CreateEntryRequest.newBuilder()
+                        .setDirectory(buckets.directory())
+                        .setEntry(bucket)
+                        .setOExcl(true)
+                        .build());
         run.out().println("created bucket " + name);
     }
 
@@ -123,22 +175,32 @@ public final class BucketCommands {
         Buckets buckets = Buckets.of(run);
         Entry bucket = buckets.required(run);
         if (bucket.containsExtended(Buckets.LOCK)) requireUnlocked(run, buckets, bucket.getName());
-        buckets.filer().delete(DeleteEntryRequest.newBuilder().setDirectory(buckets.directory()).setName(bucket.getName())
-                .setIsRecursive(true).setIsDeleteData(true).build());
+        buckets.filer()
+                .delete(DeleteEntryRequest.newBuilder()
+                        .setDirectory(buckets.directory())
+                        .setName(bucket.getName())
+                        .setIsRecursive(true)
+                        .setIsDeleteData(true)
+                        .build());
         run.out().println("deleted bucket " + bucket.getName());
     }
 
-    private static void requireUnlocked(CommandRun run, Buckets buckets, String bucket) throws CommandException, IOException {
+    private static void requireUnlocked(CommandRun run, Buckets buckets, String bucket)
+            throws CommandException, IOException {
         long now = run.session().clock().instant().getEpochSecond();
         List<String> locked = new ArrayList<>(1);
         new EntryWalk(buckets.filer()).below(buckets.path(bucket), (directory, entry) -> {
             String until = Buckets.text(entry, "Seaweed-X-Amz-Retention-Until-Date");
             boolean isRetained = until.matches("[0-9]{1,18}") && Long.parseLong(until) > now;
-            if (locked.isEmpty() && (isRetained || Buckets.text(entry, "Seaweed-X-Amz-Legal-Hold").equals("ON"))) {
+            if (locked.isEmpty()
+                    && (isRetained
+                            || Buckets.text(entry, "Seaweed-X-Amz-Legal-Hold").equals("ON"))) {
                 locked.add(EntryWalk.join(directory, entry.getName()));
             }
         });
-        if (!locked.isEmpty()) throw new CommandException("cannot delete the bucket: " + locked.getFirst() + " is protected by Object Lock");
+        if (!locked.isEmpty())
+            throw new CommandException(
+                    "cannot delete the bucket: " + locked.getFirst() + " is protected by Object Lock");
     }
 
     private static void owner(CommandRun run) throws CommandException, ServerCallException, IOException {

@@ -65,13 +65,19 @@ final class Buckets {
     /** Returns the bucket given by {@code -name}. */
     Entry required(CommandRun run) throws CommandException, IOException {
         String name = run.required("name");
-        if (name.contains("/") || name.startsWith(".")) throw new CommandException("invalid bucket name \"" + name + "\"");
-        return filer.find(path(name)).filter(Entry::getIsDirectory)
-                .orElseThrow(() -> new CommandException("bucket " + name + " not found; run s3.bucket.list to see the available buckets"));
+        if (name.contains("/") || name.startsWith("."))
+            throw new CommandException("invalid bucket name \"" + name + "\"");
+        return filer.find(path(name))
+                .filter(Entry::getIsDirectory)
+                .orElseThrow(() -> new CommandException(
+                        "bucket " + name + " not found; run s3.bucket.list to see the available buckets"));
     }
 
     void update(Entry bucket) throws IOException {
-        filer.update(UpdateEntryRequest.newBuilder().setDirectory(directory).setEntry(bucket).build());
+        filer.update(UpdateEntryRequest.newBuilder()
+                .setDirectory(directory)
+                .setEntry(bucket)
+                .build());
     }
 
     static String text(Entry bucket, String attribute) {

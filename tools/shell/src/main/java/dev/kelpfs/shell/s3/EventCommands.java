@@ -36,15 +36,49 @@ public final class EventCommands {
     /** The settings of each target type, named as in {@code notification.toml}. */
     private static final Map<String, List<String>> SETTINGS = Map.of(
             "webhook", List.of("endpoint", "bearer_token", "timeout_seconds"),
-            "kafka", List.of(
-                    "hosts", "topic", "sasl_enabled", "sasl_mechanism", "sasl_username", "sasl_password", "tls_enabled", "tls_ca_cert"),
-            "nats", List.of(
-                    "hosts", "subject", "username", "password", "token", "tls_enabled", "tls_ca_cert", "tls_client_cert", "tls_client_key"),
-            "amqp", List.of("hosts", "exchange", "routing_key", "virtual_host", "username", "password", "tls_enabled", "tls_ca_cert",
-                    "tls_client_cert", "tls_client_key"));
+            "kafka",
+                    List.of(
+                            "hosts",
+                            "topic",
+                            "sasl_enabled",
+                            "sasl_mechanism",
+                            "sasl_username",
+                            "sasl_password",
+                            "tls_enabled",
+                            "tls_ca_cert"),
+            "nats",
+                    List.of(
+                            "hosts",
+                            "subject",
+                            "username",
+                            "password",
+                            "token",
+                            "tls_enabled",
+                            "tls_ca_cert",
+                            "tls_client_cert",
+                            "tls_client_key"),
+            "amqp",
+                    List.of(
+                            "hosts",
+                            "exchange",
+                            "routing_key",
+                            "virtual_host",
+                            "username",
+                            "password",
+                            "tls_enabled",
+                            "tls_ca_cert",
+                            "tls_client_cert",
+                            "tls_client_key"));
+
     private static final Map<String, List<String>> REQUIRED = Map.of(
-            "webhook", List.of("endpoint"), "kafka", List.of("hosts", "topic"), "nats", List.of("hosts", "subject"),
-            "amqp", List.of("hosts"));
+            "webhook",
+            List.of("endpoint"),
+            "kafka",
+            List.of("hosts", "topic"),
+            "nats",
+            List.of("hosts", "subject"),
+            "amqp",
+            List.of("hosts"));
     private static final List<Flag> FLAGS = List.of(
             Flag.text("endpoint", "", "webhook: endpoint URL, e.g. https://example.com/hook"),
             Flag.text("bearer_token", "", "webhook: bearer token sent with each event"),
@@ -64,7 +98,10 @@ public final class EventCommands {
             Flag.text("sasl_password", "", "kafka: SASL password"),
             Flag.text("tls_enabled", "", "kafka, nats, amqp: set to true to enable TLS"),
             Flag.text("tls_ca_cert", "", "kafka, nats, amqp: path to the CA certificate on each gateway"),
-            Flag.text("tls_client_cert", "", "nats, amqp: path to the gateway's client certificate, if the broker requires one"),
+            Flag.text(
+                    "tls_client_cert",
+                    "",
+                    "nats, amqp: path to the gateway's client certificate, if the broker requires one"),
             Flag.text("tls_client_key", "", "nats, amqp: path to the client certificate's private key"));
     private static final List<String> SECRETS = List.of("bearer_token", "sasl_password", "password", "token");
 
@@ -74,15 +111,23 @@ public final class EventCommands {
         List<Flag> own = List.of(
                 Flag.text("name", "", "target name; letters, digits, - and _ only"),
                 Flag.text("kind", "webhook", "webhook, kafka, nats or amqp"),
-                Flag.text("url", "", "nats, amqp: connection URL with broker, credentials and TLS, e.g." + " amqps://user:password@host/virtual-host"),
-                Flag.toggle("delete", false, "delete the target"), CommandRun.FORMAT);
-        return List.of(new SimpleCommand("s3.events", "configure or list bucket event notification targets",
+                Flag.text(
+                        "url",
+                        "",
+                        "nats, amqp: connection URL with broker, credentials and TLS, e.g."
+                                + " amqps://user:password@host/virtual-host"),
+                Flag.toggle("delete", false, "delete the target"),
+                CommandRun.FORMAT);
+        return List.of(new SimpleCommand(
+                "s3.events",
+                "configure or list bucket event notification targets",
                 """
                 Creates or replaces a target (a webhook or message broker) for bucket event notifications. Without -name,
                 lists all targets and their delivery lag. Use the printed ARN in bucket notification configurations.
 
                     s3.events -name=hook -endpoint=https://example.com/hook""",
-                Stream.concat(own.stream(), FLAGS.stream()).toList(), EventCommands::run));
+                Stream.concat(own.stream(), FLAGS.stream()).toList(),
+                EventCommands::run));
     }
 
     private static void run(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -92,14 +137,16 @@ public final class EventCommands {
             list(run, filer);
             return;
         }
-        if (!name.matches("[A-Za-z0-9_-]{1,64}")) throw new CommandException("-name may contain only letters, digits, - and _, got \"" + name + "\"");
+        if (!name.matches("[A-Za-z0-9_-]{1,64}"))
+            throw new CommandException("-name may contain only letters, digits, - and _, got \"" + name + "\"");
         if (run.flags().isOn("delete")) delete(run, filer, name);
         else save(run, filer, name);
     }
 
     private static void save(CommandRun run, FilerClient filer, String name) throws CommandException, IOException {
         String kind = run.flags().text("kind");
-        if (!SETTINGS.containsKey(kind)) throw new CommandException("-kind must be webhook, kafka, nats or amqp, got " + kind);
+        if (!SETTINGS.containsKey(kind))
+            throw new CommandException("-kind must be webhook, kafka, nats or amqp, got " + kind);
         String url = run.flags().text("url");
         Map<String, String> parts = url.isEmpty() ? Map.of() : BrokerUrl.settings(kind, url);
         JsonObject json = new JsonObject().put("kind", kind);
@@ -119,10 +166,20 @@ public final class EventCommands {
         ByteString content = ByteString.copyFromUtf8(json.toString());
         long now = run.session().clock().instant().getEpochSecond();
         // Delivery starts from the target's creation time, so preserve it across updates.
-        long created = filer.find(path(name)).map(old -> old.getAttributes().getCrtime()).orElse(now);
-        filer.create(CreateEntryRequest.newBuilder().setDirectory(DIRECTORY).setEntry(Entry.newBuilder()
-                .setName(name + SUFFIX).setContent(content).setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(MODE).setMtime(now).setCrtime(created).setFileSize(content.size()))).build());
+        long created = filer.find(path(name))
+                .map(old -> old.getAttributes().getCrtime())
+                .orElse(now);
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(DIRECTORY)
+                .setEntry(Entry.newBuilder()
+                        .setName(name + SUFFIX)
+                        .setContent(content)
+                        .setAttributes(FuseAttributes.newBuilder()
+                                .setFileMode(MODE)
+                                .setMtime(now)
+                                .setCrtime(created)
+                                .setFileSize(content.size())))
+                .build());
         run.out().println(arn(name, kind));
     }
 
@@ -134,13 +191,17 @@ public final class EventCommands {
         return "arn:minio:sqs::" + name + ":" + kind;
     }
 
-    private static void delete(CommandRun run, FilerClient filer, String name) throws CommandException, ServerCallException, IOException {
-        if (filer.find(path(name)).isEmpty()) throw new CommandException("target " + name + " not found; run s3.events to list the targets");
+    private static void delete(CommandRun run, FilerClient filer, String name)
+            throws CommandException, ServerCallException, IOException {
+        if (filer.find(path(name)).isEmpty())
+            throw new CommandException("target " + name + " not found; run s3.events to list the targets");
         List<String> using = Buckets.of(run).all().stream()
                 .filter(bucket -> Buckets.text(bucket, RULES).matches("(?s).*>arn:[^<]*:" + name + "(:[^<:]*)?<.*"))
-                .map(Entry::getName).toList();
+                .map(Entry::getName)
+                .toList();
         if (!using.isEmpty()) {
-            throw new CommandException("target " + name + " is still used by buckets " + String.join(", ", using) + "; update them first with aws s3api put-bucket-notification-configuration");
+            throw new CommandException("target " + name + " is still used by buckets " + String.join(", ", using)
+                    + "; update them first with aws s3api put-bucket-notification-configuration");
         }
         remove(filer, DIRECTORY, name + SUFFIX);
         remove(filer, DELIVERIES, name);
@@ -148,7 +209,11 @@ public final class EventCommands {
     }
 
     private static void remove(FilerClient filer, String directory, String name) throws IOException {
-        filer.delete(DeleteEntryRequest.newBuilder().setDirectory(directory).setName(name).setIsDeleteData(true).build());
+        filer.delete(DeleteEntryRequest.newBuilder()
+                .setDirectory(directory)
+                .setName(name)
+                .setIsDeleteData(true)
+                .build());
     }
 
     private static void list(CommandRun run, FilerClient filer) throws CommandException, IOException {
@@ -163,13 +228,24 @@ public final class EventCommands {
             });
             shown.put("arn", arn(name, String.valueOf(shown.get("kind"))));
             Optional<Entry> delivery = filer.find(DELIVERIES + "/" + name);
-            String position = delivery.map(found -> Buckets.text(found, "position")).orElse("");
+            String position =
+                    delivery.map(found -> Buckets.text(found, "position")).orElse("");
             // An idle target may appear a few seconds behind, because its position is saved only periodically.
             if (position.matches("[0-9]{1,18}|[1-8][0-9]{18}")) {
-                shown.put("sentUntil", Instant.EPOCH.plusNanos(Long.parseLong(position)).toString());
-                shown.put("secondsBehind", Math.max(0, Duration.ofNanos(latest - Long.parseLong(position)).toSeconds()));
+                shown.put(
+                        "sentUntil",
+                        Instant.EPOCH.plusNanos(Long.parseLong(position)).toString());
+                shown.put(
+                        "secondsBehind",
+                        Math.max(
+                                0,
+                                Duration.ofNanos(latest - Long.parseLong(position))
+                                        .toSeconds()));
             }
-            shown.put("problem", delivery.map(found -> Buckets.text(found, "problem")).orElse("no gateway has started delivery yet"));
+            shown.put(
+                    "problem",
+                    delivery.map(found -> Buckets.text(found, "problem"))
+                            .orElse("no gateway has started delivery yet"));
             if (run.wantsJson()) run.json(shown);
             else run.out().println(text(name, shown));
         }

@@ -37,25 +37,47 @@ public final class LimitCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("s3.bucket.quota", "show or set a bucket's quota",
-                        "Sets the maximum size of a bucket. Kelp gateways reject writes that would exceed" + " it.\nExample: s3.bucket.quota -name=pictures -op=set -sizeMB=1024",
-                        List.of(NAME, Flag.text("op", "get", "get, set, remove, enable or disable"),
+                new SimpleCommand(
+                        "s3.bucket.quota",
+                        "show or set a bucket's quota",
+                        "Sets the maximum size of a bucket. Kelp gateways reject writes that would exceed"
+                                + " it.\nExample: s3.bucket.quota -name=pictures -op=set -sizeMB=1024",
+                        List.of(
+                                NAME,
+                                Flag.text("op", "get", "get, set, remove, enable or disable"),
                                 Flag.integer("sizeMB", 0, "quota in MiB")),
                         LimitCommands::quota),
-                new SimpleCommand("s3.bucket.quota.enforce", "enforce bucket quotas for SeaweedFS gateways",
-                        "SeaweedFS gateways do not check quotas themselves. This command marks buckets" + " that are over quota as\nread-only, and makes the others writable again.",
-                        List.of(Flag.toggle("apply", false, "save the changes")), LimitCommands::enforce),
-                new SimpleCommand("s3.clean.uploads", "delete incomplete multipart uploads",
-                        "Deletes multipart uploads that were started more than -timeAgo ago and never" + " completed.",
-                        List.of(Flag.duration("timeAgo", "24h", "minimum age of the uploads to delete")), LimitCommands::cleanUploads),
-                new SimpleCommand("s3.circuitBreaker", "limit concurrent requests",
-                        "Limits the number of concurrent requests, or their total body size, on the" + " gateways. Excess requests get 503 SlowDown.\nExample: s3.circuitBreaker -global" + " -type=Count -actions=Read,Write -values=500,200 -apply",
-                        List.of(Flag.toggle("global", false, "apply the limits across all buckets combined"),
+                new SimpleCommand(
+                        "s3.bucket.quota.enforce",
+                        "enforce bucket quotas for SeaweedFS gateways",
+                        "SeaweedFS gateways do not check quotas themselves. This command marks buckets"
+                                + " that are over quota as\nread-only, and makes the others writable again.",
+                        List.of(Flag.toggle("apply", false, "save the changes")),
+                        LimitCommands::enforce),
+                new SimpleCommand(
+                        "s3.clean.uploads",
+                        "delete incomplete multipart uploads",
+                        "Deletes multipart uploads that were started more than -timeAgo ago and never completed.",
+                        List.of(Flag.duration("timeAgo", "24h", "minimum age of the uploads to delete")),
+                        LimitCommands::cleanUploads),
+                new SimpleCommand(
+                        "s3.circuitBreaker",
+                        "limit concurrent requests",
+                        "Limits the number of concurrent requests, or their total body size, on the"
+                                + " gateways. Excess requests get 503 SlowDown.\nExample: s3.circuitBreaker -global"
+                                + " -type=Count -actions=Read,Write -values=500,200 -apply",
+                        List.of(
+                                Flag.toggle("global", false, "apply the limits across all buckets combined"),
                                 Flag.text("buckets", "", "apply the limits to each of these comma-separated buckets"),
-                                Flag.text("type", "Count", "limit type: Count (number of requests) or MB (total body size)"),
-                                        Flag.text("actions", "", "actions to limit, e.g. Read,Write"),
-                                Flag.text("values", "", "comma-separated limits, one per action"), Flag.toggle("disable", false, "disable the limits"),
-                                Flag.toggle("delete", false, "delete the limits; without other flags, delete all of them"),
+                                Flag.text(
+                                        "type",
+                                        "Count",
+                                        "limit type: Count (number of requests) or MB (total body size)"),
+                                Flag.text("actions", "", "actions to limit, e.g. Read,Write"),
+                                Flag.text("values", "", "comma-separated limits, one per action"),
+                                Flag.toggle("disable", false, "disable the limits"),
+                                Flag.toggle(
+                                        "delete", false, "delete the limits; without other flags, delete all of them"),
                                 Flag.toggle("apply", false, "save the changes")),
                         LimitCommands::circuitBreaker));
     }
@@ -64,7 +86,9 @@ public final class LimitCommands {
         Buckets buckets = Buckets.of(run);
         Entry bucket = buckets.required(run);
         long old = bucket.getQuota();
-        String operation = run.flags().isGiven("sizeMB") && !run.flags().isGiven("op") ? "set" : run.flags().text("op");
+        String operation = run.flags().isGiven("sizeMB") && !run.flags().isGiven("op")
+                ? "set"
+                : run.flags().text("op");
         long quota = switch (operation) {
             case "get" -> old;
             case "set" -> run.flags().integer("sizeMB") << 20;
@@ -73,7 +97,8 @@ public final class LimitCommands {
             case "disable" -> -Math.abs(old);
             default -> throw new CommandException("-op must be get, set, remove, enable or disable, got " + operation);
         };
-        if (operation.equals("set") && quota <= 0) throw new CommandException("-sizeMB must be greater than 0; use -op=remove to remove the quota");
+        if (operation.equals("set") && quota <= 0)
+            throw new CommandException("-sizeMB must be greater than 0; use -op=remove to remove the quota");
         if (quota != old) buckets.update(bucket.toBuilder().setQuota(quota).build());
         if (quota <= 0 && quota != old) release(buckets, bucket.getName());
         run.out().println("bucket quota: " + (Math.abs(quota) >> 20) + "MiB" + (quota < 0 ? " (disabled)" : ""));
@@ -82,10 +107,16 @@ public final class LimitCommands {
     /** Clears a read-only rule set by {@code s3.bucket.quota.enforce}. */
     private static void release(Buckets buckets, String bucket) throws CommandException, IOException {
         String prefix = buckets.path(bucket) + "/";
-        PathRulesText.change(buckets.filer(), rules -> rules.getLocationsList().stream()
-                .filter(rule -> rule.getLocationPrefix().equals(prefix) && rule.getReadOnly()).findFirst()
-                .map(rule -> PathRulesText.with(rules, prefix, Optional.of(rule.toBuilder().setReadOnly(false).build())))
-                .orElse(rules));
+        PathRulesText.change(
+                buckets.filer(),
+                rules -> rules.getLocationsList().stream()
+                        .filter(rule -> rule.getLocationPrefix().equals(prefix) && rule.getReadOnly())
+                        .findFirst()
+                        .map(rule -> PathRulesText.with(
+                                rules,
+                                prefix,
+                                Optional.of(rule.toBuilder().setReadOnly(false).build())))
+                        .orElse(rules));
     }
 
     private static void enforce(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -101,14 +132,17 @@ public final class LimitCommands {
             boolean isFull = used > bucket.getQuota();
             if (rule(before, prefix).getReadOnly() == isFull) continue;
             changed.put(prefix, isFull);
-            run.out().println(bucket.getName() + "\tsize:" + used + "\tquota:" + bucket.getQuota() + "\t"
-                    + (isFull ? "read-only" : "writable"));
+            run.out()
+                    .println(bucket.getName() + "\tsize:" + used + "\tquota:" + bucket.getQuota() + "\t"
+                            + (isFull ? "read-only" : "writable"));
         }
         if (!changed.isEmpty() && run.flags().isOn("apply")) {
             PathRulesText.change(buckets.filer(), rules -> {
                 FilerConf next = rules;
                 for (Map.Entry<String, Boolean> each : changed.entrySet()) {
-                    PathConf rule = rule(next, each.getKey()).toBuilder().setReadOnly(each.getValue()).build();
+                    PathConf rule = rule(next, each.getKey()).toBuilder()
+                            .setReadOnly(each.getValue())
+                            .build();
                     next = PathRulesText.with(next, each.getKey(), Optional.of(rule));
                 }
                 return next;
@@ -120,23 +154,32 @@ public final class LimitCommands {
 
     /** Returns the rule for a prefix, or an empty rule if there is none. */
     private static PathConf rule(FilerConf rules, String prefix) {
-        return rules.getLocationsList().stream().filter(each -> each.getLocationPrefix().equals(prefix)).findFirst()
+        return rules.getLocationsList().stream()
+                .filter(each -> each.getLocationPrefix().equals(prefix))
+                .findFirst()
                 .orElse(PathConf.newBuilder().setLocationPrefix(prefix).build());
     }
 
     private static void cleanUploads(CommandRun run) throws ServerCallException, IOException {
         Buckets buckets = Buckets.of(run);
-        long before = run.session().clock().instant().getEpochSecond() - run.flags().duration("timeAgo").toSeconds();
+        long before = run.session().clock().instant().getEpochSecond()
+                - run.flags().duration("timeAgo").toSeconds();
         for (Entry bucket : buckets.all()) {
             String directory = buckets.path(bucket.getName()) + "/.uploads";
             String last = "";
-            for (List<Entry> page = page(buckets.filer(), directory, last); !page.isEmpty(); page = page(buckets.filer(), directory,
-                    last)) {
+            for (List<Entry> page = page(buckets.filer(), directory, last);
+                    !page.isEmpty();
+                    page = page(buckets.filer(), directory, last)) {
                 last = page.getLast().getName();
                 for (Entry upload : page) {
                     if (upload.getAttributes().getCrtime() > before) continue;
-                    buckets.filer().delete(DeleteEntryRequest.newBuilder().setDirectory(directory).setName(upload.getName())
-                            .setIsRecursive(true).setIsDeleteData(true).build());
+                    buckets.filer()
+                            .delete(DeleteEntryRequest.newBuilder()
+                                    .setDirectory(directory)
+                                    .setName(upload.getName())
+                                    .setIsRecursive(true)
+                                    .setIsDeleteData(true)
+                                    .build());
                     run.out().println("deleted " + directory + "/" + upload.getName());
                 }
             }
@@ -148,7 +191,8 @@ public final class LimitCommands {
     }
 
     private static void circuitBreaker(CommandRun run) throws CommandException, ServerCallException, IOException {
-        boolean isScoped = run.flags().isOn("global") || !run.flags().text("buckets").isEmpty();
+        boolean isScoped =
+                run.flags().isOn("global") || !run.flags().text("buckets").isEmpty();
         if (!isScoped && Stream.of("actions", "values", "type", "disable").anyMatch(run.flags()::isGiven)) {
             throw new CommandException("specify the scope of the limits: -global, -buckets, or both");
         }
@@ -169,7 +213,8 @@ public final class LimitCommands {
      */
     private static byte[] limits(CommandRun run, byte[] now) throws CommandException, IOException {
         S3CircuitBreakerConfig.Builder limits = S3CircuitBreakerConfig.newBuilder();
-        if (now.length > 0) JsonFormat.parser().ignoringUnknownFields().merge(new String(now, StandardCharsets.UTF_8), limits);
+        if (now.length > 0)
+            JsonFormat.parser().ignoringUnknownFields().merge(new String(now, StandardCharsets.UTF_8), limits);
         boolean isGlobal = run.flags().isOn("global");
         List<String> buckets = items(run.flags().text("buckets"));
         boolean deletes = run.flags().isOn("delete");
@@ -177,22 +222,32 @@ public final class LimitCommands {
         if (isGlobal && deletes && !run.flags().isGiven("actions")) limits.clearGlobal();
         else if (isGlobal) limits.setGlobal(changed(run, limits.getGlobal()));
         for (String bucket : buckets) {
-            limits.putBuckets(bucket, changed(run, limits.getBucketsOrDefault(bucket, S3CircuitBreakerOptions.getDefaultInstance())));
+            limits.putBuckets(
+                    bucket,
+                    changed(run, limits.getBucketsOrDefault(bucket, S3CircuitBreakerOptions.getDefaultInstance())));
         }
         // No limit takes effect unless the global switch is on.
-        if (limits.getBucketsCount() > 0 && !limits.hasGlobal()) limits.getGlobalBuilder().setEnabled(true);
-        if (!buckets.isEmpty() && !limits.getGlobal().getEnabled() && !deletes && !run.flags().isOn("disable")) {
-            throw new CommandException("all limits were disabled with -global -disable; use -global -delete to undo that");
+        if (limits.getBucketsCount() > 0 && !limits.hasGlobal())
+            limits.getGlobalBuilder().setEnabled(true);
+        if (!buckets.isEmpty()
+                && !limits.getGlobal().getEnabled()
+                && !deletes
+                && !run.flags().isOn("disable")) {
+            throw new CommandException(
+                    "all limits were disabled with -global -disable; use -global -delete to undo that");
         }
         return JsonFormat.printer().print(limits).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static S3CircuitBreakerOptions changed(CommandRun run, S3CircuitBreakerOptions old) throws CommandException {
-        if (run.flags().isOn("disable")) return old.toBuilder().setEnabled(false).build();
+    private static S3CircuitBreakerOptions changed(CommandRun run, S3CircuitBreakerOptions old)
+            throws CommandException {
+        if (run.flags().isOn("disable"))
+            return old.toBuilder().setEnabled(false).build();
         List<String> actions = items(run.flags().text("actions"));
         List<String> values = items(run.flags().text("values"));
         String type = run.flags().text("type");
-        if (!type.equals("Count") && !type.equals("MB")) throw new CommandException("-type must be Count or MB, got " + type);
+        if (!type.equals("Count") && !type.equals("MB"))
+            throw new CommandException("-type must be Count or MB, got " + type);
         boolean deletes = run.flags().isOn("delete");
         if (deletes && actions.isEmpty()) return S3CircuitBreakerOptions.getDefaultInstance();
         if (actions.isEmpty() || (!deletes && actions.size() != values.size())) {
@@ -200,7 +255,8 @@ public final class LimitCommands {
         }
         S3CircuitBreakerOptions.Builder changed = old.toBuilder().setEnabled(!deletes || old.getEnabled());
         for (int i = 0; i < actions.size(); i++) {
-            if (!ACTIONS.contains(actions.get(i))) throw new CommandException("-actions must be a subset of " + ACTIONS + ", got " + actions.get(i));
+            if (!ACTIONS.contains(actions.get(i)))
+                throw new CommandException("-actions must be a subset of " + ACTIONS + ", got " + actions.get(i));
             String key = actions.get(i) + ":" + type;
             if (deletes && !old.containsActions(key)) throw new CommandException("limit " + key + " not found");
             if (deletes) changed.removeActions(key);
@@ -211,11 +267,15 @@ public final class LimitCommands {
 
     /** Parses a limit into requests or bytes. */
     private static long value(String text, String type) throws CommandException {
-        if (!text.matches("[1-9][0-9]{0,11}")) throw new CommandException("-values must be positive integers, got " + text);
+        if (!text.matches("[1-9][0-9]{0,11}"))
+            throw new CommandException("-values must be positive integers, got " + text);
         return type.equals("MB") ? Long.parseLong(text) << 20 : Long.parseLong(text);
     }
 
     private static List<String> items(String list) {
-        return Arrays.stream(list.split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
+        return Arrays.stream(list.split(","))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
     }
 }

@@ -60,15 +60,19 @@ final class VersionsAudit {
     }
 
     static ShellCommand command() {
-        return new SimpleCommand("s3.versions.audit", "find objects with an invalid latest-version pointer",
+        return new SimpleCommand(
+                "s3.versions.audit",
+                "find objects with an invalid latest-version pointer",
                 """
                 Checks the latest-version pointer of each versioned object. A crashed SeaweedFS gateway can leave it invalid;
                 the newest version is then used, and listings are slower. -heal clears dangling pointers (stranded) and deletes
                 directories with no versions (empty). A missing pointer (unnamed) is set by the next write.
                 Example: s3.versions.audit -prefix=pictures/2026 -heal""",
-                List.of(Flag.text("prefix", "", "bucket, or a directory within it; defaults to all buckets"),
+                List.of(
+                        Flag.text("prefix", "", "bucket, or a directory within it; defaults to all buckets"),
                         Flag.toggle("v", false, "also list clean objects"),
-                        Flag.toggle("heal", false, "repair the problems found"), CommandRun.FORMAT),
+                        Flag.toggle("heal", false, "repair the problems found"),
+                        CommandRun.FORMAT),
                 VersionsAudit::run);
     }
 
@@ -91,8 +95,9 @@ final class VersionsAudit {
             run.json(Map.of("directories", audit.found, "totals", totals));
             return;
         }
-        audit.found.forEach(each -> run.out().println(each.get("path") + "\t" + each.get("state")
-                + (Boolean.TRUE.equals(each.get("healed")) ? "\thealed" : "")));
+        audit.found.forEach(each -> run.out()
+                .println(each.get("path") + "\t" + each.get("state")
+                        + (Boolean.TRUE.equals(each.get("healed")) ? "\thealed" : "")));
         totals.forEach((state, count) -> run.out().println(state + ": " + count));
     }
 
@@ -101,9 +106,14 @@ final class VersionsAudit {
      * same suffix.
      */
     private boolean isVersionsDirectory(String parent, Entry entry) {
-        boolean isObject = entry.getChunksCount() > 0 || !entry.getContent().isEmpty() || !entry.getAttributes().getMime().isEmpty()
+        boolean isObject = entry.getChunksCount() > 0
+                || !entry.getContent().isEmpty()
+                || !entry.getAttributes().getMime().isEmpty()
                 || OBJECT.stream().anyMatch(entry::containsExtended);
-        return entry.getIsDirectory() && entry.getName().endsWith(SUFFIX) && !isObject && !parent.equals(buckets.directory());
+        return entry.getIsDirectory()
+                && entry.getName().endsWith(SUFFIX)
+                && !isObject
+                && !parent.equals(buckets.directory());
     }
 
     private void check(String parent, Entry folder, boolean showsAll) throws IOException {
@@ -111,7 +121,8 @@ final class VersionsAudit {
         State state = state(path, folder);
         boolean isHealed = heals && heal(parent, folder, state);
         counts.merge(state, 1, Integer::sum);
-        if (state != State.CLEAN || showsAll) found.add(Map.of("path", path, "state", state.text(), "healed", isHealed));
+        if (state != State.CLEAN || showsAll)
+            found.add(Map.of("path", path, "state", state.text(), "healed", isHealed));
     }
 
     private State state(String path, Entry folder) throws IOException {
@@ -131,8 +142,12 @@ final class VersionsAudit {
         try {
             switch (state) {
                 // Not recursive, so that a version that was just written survives.
-                case EMPTY -> buckets.filer().delete(
-                        DeleteEntryRequest.newBuilder().setDirectory(parent).setName(folder.getName()).build());
+                case EMPTY ->
+                    buckets.filer()
+                            .delete(DeleteEntryRequest.newBuilder()
+                                    .setDirectory(parent)
+                                    .setName(folder.getName())
+                                    .build());
                 case STRANDED -> buckets.filer().update(withoutLatest(parent, folder));
                 case CLEAN, UNNAMED -> {
                     return false;
@@ -140,7 +155,8 @@ final class VersionsAudit {
             }
             return true;
         } catch (FilerException rejected) {
-            if (rejected.reason() != Reason.NOT_EMPTY && rejected.reason() != Reason.PRECONDITION_FAILED) throw rejected;
+            if (rejected.reason() != Reason.NOT_EMPTY && rejected.reason() != Reason.PRECONDITION_FAILED)
+                throw rejected;
             return false;
         }
     }
@@ -152,6 +168,10 @@ final class VersionsAudit {
         });
         Entry.Builder changed = folder.toBuilder();
         pointer.keySet().forEach(changed::removeExtended);
-        return UpdateEntryRequest.newBuilder().setDirectory(parent).setEntry(changed).putAllExpectedExtended(pointer).build();
+        return UpdateEntryRequest.newBuilder()
+                .setDirectory(parent)
+                .setEntry(changed)
+                .putAllExpectedExtended(pointer)
+                .build();
     }
 }

@@ -34,7 +34,8 @@ public final class SleepCommand implements ShellCommand {
             seconds = 0;
         }
         if (seconds < 1 || seconds > MAX_SECONDS) {
-            throw new CommandException("expected a number of seconds between 1 and " + MAX_SECONDS + ", got \"" + text + "\"");
+            throw new CommandException(
+                    "expected a number of seconds between 1 and " + MAX_SECONDS + ", got \"" + text + "\"");
         }
         run.session().pause().sleep(Duration.ofSeconds(seconds));
     }

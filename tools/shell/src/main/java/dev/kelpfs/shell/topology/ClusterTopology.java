@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  *
  * @param volumeSizeLimitMb size at which a volume stops accepting writes
  */
-public record ClusterTopology(long volumeSizeLimitMb, List<DiskUsage> usage, List<DataCenterView> dataCenters, VolumeTotals sums) {
+public record ClusterTopology(
+        long volumeSizeLimitMb, List<DiskUsage> usage, List<DataCenterView> dataCenters, VolumeTotals sums) {
     public ClusterTopology {
         usage = List.copyOf(usage);
         dataCenters = List.copyOf(dataCenters);
@@ -28,7 +29,8 @@ public record ClusterTopology(long volumeSizeLimitMb, List<DiskUsage> usage, Lis
 
     /** Returns the master's raw response. */
     public static VolumeListResponse response(MasterRpc masters) throws ServerCallException {
-        return masters.callLeader("listing volumes", MasterRpc.SHORT, stub -> stub.volumeList(VolumeListRequest.getDefaultInstance()));
+        return masters.callLeader(
+                "listing volumes", MasterRpc.SHORT, stub -> stub.volumeList(VolumeListRequest.getDefaultInstance()));
     }
 
     /** Returns the part of a response that matches a filter. Has no side effects. */
@@ -39,7 +41,10 @@ public record ClusterTopology(long volumeSizeLimitMb, List<DiskUsage> usage, Lis
                 .filter(center -> filter.isOff() || !center.racks().isEmpty())
                 .sorted(Comparator.comparing(DataCenterView::id))
                 .toList();
-        return new ClusterTopology(response.getVolumeSizeLimitMb(), DiskUsage.of(response.getTopologyInfo().getDiskInfosMap()), centers,
+        return new ClusterTopology(
+                response.getVolumeSizeLimitMb(),
+                DiskUsage.of(response.getTopologyInfo().getDiskInfosMap()),
+                centers,
                 VolumeTotals.of(centers.stream().map(DataCenterView::sums)));
     }
 
@@ -56,9 +61,13 @@ public record ClusterTopology(long volumeSizeLimitMb, List<DiskUsage> usage, Lis
     /** Returns the total file count, counting replicated files once; 0 if any server does not report it. */
     public long files() {
         Map<Long, Long> byVolume = new HashMap<>();
-        volumes().forEach(volume -> byVolume.merge(volume.id(), Math.max(0, volume.fileCount() - volume.deleteCount()), Math::max));
+        volumes()
+                .forEach(volume ->
+                        byVolume.merge(volume.id(), Math.max(0, volume.fileCount() - volume.deleteCount()), Math::max));
         if (ecVolumes().anyMatch(volume -> volume.fileCount() == 0)) return 0;
-        ecVolumes().forEach(volume -> byVolume.merge(volume.id(), Math.max(0, volume.fileCount() - volume.deleteCount()), Math::max));
+        ecVolumes()
+                .forEach(volume ->
+                        byVolume.merge(volume.id(), Math.max(0, volume.fileCount() - volume.deleteCount()), Math::max));
         return byVolume.values().stream().mapToLong(Long::longValue).sum();
     }
 

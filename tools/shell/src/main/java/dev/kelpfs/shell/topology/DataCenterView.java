@@ -19,6 +19,9 @@ public record DataCenterView(String id, List<DiskUsage> usage, List<RackView> ra
                 .sorted(Comparator.comparing(RackView::id))
                 .toList();
         return new DataCenterView(
-                center.getId(), DiskUsage.of(center.getDiskInfosMap()), racks, VolumeTotals.of(racks.stream().map(RackView::sums)));
+                center.getId(),
+                DiskUsage.of(center.getDiskInfosMap()),
+                racks,
+                VolumeTotals.of(racks.stream().map(RackView::sums)));
     }
 }

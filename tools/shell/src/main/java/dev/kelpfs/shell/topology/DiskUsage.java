@@ -21,8 +21,13 @@ public record DiskUsage(String type, long volumes, long maxVolumes, long active,
     }
 
     static DiskUsage of(String type, DiskInfo disk) {
-        return new DiskUsage(typeName(type), disk.getVolumeCount(), disk.getMaxVolumeCount(), disk.getActiveVolumeCount(),
-                disk.getFreeVolumeCount(), disk.getRemoteVolumeCount());
+        return new DiskUsage(
+                typeName(type),
+                disk.getVolumeCount(),
+                disk.getMaxVolumeCount(),
+                disk.getActiveVolumeCount(),
+                disk.getFreeVolumeCount(),
+                disk.getRemoteVolumeCount());
     }
 
     /** Returns the usage per disk type, sorted by type. */
@@ -35,6 +40,7 @@ public record DiskUsage(String type, long volumes, long maxVolumes, long active,
 
     @Override
     public String toString() {
-        return type + "(volume:" + volumes + "/" + maxVolumes + " active:" + active + " free:" + free + " remote:" + remote + ")";
+        return type + "(volume:" + volumes + "/" + maxVolumes + " active:" + active + " free:" + free + " remote:"
+                + remote + ")";
     }
 }

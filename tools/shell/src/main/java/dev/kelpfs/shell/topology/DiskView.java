@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /** One disk of a server and the selected volumes on it. */
-public record DiskView(String type, long id, DiskUsage usage, List<VolumeRow> volumes, List<EcRow> ecVolumes, VolumeTotals sums) {
+public record DiskView(
+        String type, long id, DiskUsage usage, List<VolumeRow> volumes, List<EcRow> ecVolumes, VolumeTotals sums) {
     public DiskView {
         volumes = List.copyOf(volumes);
         ecVolumes = List.copyOf(ecVolumes);
@@ -54,15 +55,23 @@ public record DiskView(String type, long id, DiskUsage usage, List<VolumeRow> vo
                 .filter(filter::accepts)
                 .sorted(Comparator.comparingLong(EcRow::id))
                 .toList();
-        VolumeTotals sums = VolumeTotals.of(volumes.stream().map(VolumeRow::sums)).plus(VolumeTotals.of(ecRows.stream().map(EcRow::sums)));
+        VolumeTotals sums = VolumeTotals.of(volumes.stream().map(VolumeRow::sums))
+                .plus(VolumeTotals.of(ecRows.stream().map(EcRow::sums)));
         DiskUsage usage = isOnlyDisk ? DiskUsage.of(entry.getKey(), disk) : usage(entry.getKey(), disk, id, all);
-        return new DiskView(DiskUsage.typeName(entry.getKey()), Integer.toUnsignedLong(id), usage, volumes, ecRows, sums);
+        return new DiskView(
+                DiskUsage.typeName(entry.getKey()), Integer.toUnsignedLong(id), usage, volumes, ecRows, sums);
     }
 
     private static DiskUsage usage(String type, DiskInfo disk, int id, List<VolumeRow> volumes) {
         long maxVolumes = disk.getMaxVolumeCountByDiskOrDefault(id, 0);
-        return new DiskUsage(DiskUsage.typeName(type), volumes.size(), maxVolumes,
-                volumes.stream().filter(volume -> !volume.readOnly()).count(), Math.max(0, maxVolumes - volumes.size()),
-                volumes.stream().filter(volume -> !volume.remoteStorageName().isEmpty()).count());
+        return new DiskUsage(
+                DiskUsage.typeName(type),
+                volumes.size(),
+                maxVolumes,
+                volumes.stream().filter(volume -> !volume.readOnly()).count(),
+                Math.max(0, maxVolumes - volumes.size()),
+                volumes.stream()
+                        .filter(volume -> !volume.remoteStorageName().isEmpty())
+                        .count());
     }
 }

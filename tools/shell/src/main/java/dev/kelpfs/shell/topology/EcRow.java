@@ -15,7 +15,13 @@ import java.util.Locale;
  * @param expireAtSec seconds since the epoch; 0 for never
  */
 public record EcRow(
-        long id, String collection, List<Integer> shards, List<Long> sizes, long fileCount, long deleteCount, long expireAtSec) {
+        long id,
+        String collection,
+        List<Integer> shards,
+        List<Long> sizes,
+        long fileCount,
+        long deleteCount,
+        long expireAtSec) {
     private static final double BYTES_PER_MIB = 1 << 20;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
@@ -30,8 +36,14 @@ public record EcRow(
             if ((volume.getEcIndexBits() >>> shard & 1) != 0) shards.add(shard);
         }
         List<Long> sizes = volume.getShardSizesCount() == shards.size() ? volume.getShardSizesList() : List.of();
-        return new EcRow(Integer.toUnsignedLong(volume.getId()), volume.getCollection(), shards, sizes, volume.getFileCount(),
-                volume.getDeleteCount(), volume.getExpireAtSec());
+        return new EcRow(
+                Integer.toUnsignedLong(volume.getId()),
+                volume.getCollection(),
+                shards,
+                sizes,
+                volume.getFileCount(),
+                volume.getDeleteCount(),
+                volume.getExpireAtSec());
     }
 
     /** Returns the total size in bytes of the shards on this disk. */
@@ -45,16 +57,25 @@ public record EcRow(
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder("ec volume id:").append(id).append(" collection:").append(collection);
-        text.append(" shards:[").append(String.join(" ", shards.stream().map(String::valueOf).toList())).append("]");
+        StringBuilder text = new StringBuilder("ec volume id:")
+                .append(id)
+                .append(" collection:")
+                .append(collection);
+        text.append(" shards:[")
+                .append(String.join(" ", shards.stream().map(String::valueOf).toList()))
+                .append("]");
         if (!sizes.isEmpty()) {
             List<String> parts = new ArrayList<>();
             for (int i = 0; i < sizes.size(); i++) parts.add(shards.get(i) + ":" + mib(sizes.get(i)));
-            text.append(" sizes:[").append(String.join(" ", parts)).append("] total:").append(mib(totalSize()));
+            text.append(" sizes:[")
+                    .append(String.join(" ", parts))
+                    .append("] total:")
+                    .append(mib(totalSize()));
         }
         text.append(' ');
         if (expireAtSec != 0) {
-            text.append("expireAt:").append(TIME.format(Instant.ofEpochSecond(expireAtSec).atZone(ZoneId.systemDefault())));
+            text.append("expireAt:")
+                    .append(TIME.format(Instant.ofEpochSecond(expireAtSec).atZone(ZoneId.systemDefault())));
         }
         return text.toString();
     }

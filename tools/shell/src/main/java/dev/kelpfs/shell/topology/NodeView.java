@@ -17,9 +17,15 @@ public record NodeView(String id, String address, List<DiskUsage> usage, List<Di
     }
 
     static NodeView of(DataNodeInfo node, VolumeFilter filter) {
-        List<DiskView> disks = DiskView.of(node, filter).stream().filter(disk -> filter.isOff() || !disk.isEmpty()).toList();
+        List<DiskView> disks = DiskView.of(node, filter).stream()
+                .filter(disk -> filter.isOff() || !disk.isEmpty())
+                .toList();
         String text = node.getAddress().isEmpty() ? node.getId() : node.getAddress();
-        return new NodeView(node.getId(), address(text, node.getGrpcPort()), DiskUsage.of(node.getDiskInfosMap()), disks,
+        return new NodeView(
+                node.getId(),
+                address(text, node.getGrpcPort()),
+                DiskUsage.of(node.getDiskInfosMap()),
+                disks,
                 VolumeTotals.of(disks.stream().map(DiskView::sums)));
     }
 
@@ -33,7 +39,11 @@ public record NodeView(String id, String address, List<DiskUsage> usage, List<Di
 
     /** Returns whether the name is this server's id, or its address with or without the gRPC port. */
     public boolean isNamed(String name) {
-        return name.equals(id) || parsed(name).filter(candidate -> server().filter(candidate::isSameServer).isPresent()).isPresent();
+        return name.equals(id)
+                || parsed(name)
+                        .filter(candidate ->
+                                server().filter(candidate::isSameServer).isPresent())
+                        .isPresent();
     }
 
     /** Returns the server's address, or empty if the one reported by the master is invalid. */

@@ -18,6 +18,10 @@ public record RackView(String id, List<DiskUsage> usage, List<NodeView> nodes, V
                 .filter(node -> filter.isOff() || !node.disks().isEmpty())
                 .sorted(Comparator.comparing(NodeView::id))
                 .toList();
-        return new RackView(rack.getId(), DiskUsage.of(rack.getDiskInfosMap()), nodes, VolumeTotals.of(nodes.stream().map(NodeView::sums)));
+        return new RackView(
+                rack.getId(),
+                DiskUsage.of(rack.getDiskInfosMap()),
+                nodes,
+                VolumeTotals.of(nodes.stream().map(NodeView::sums)));
     }
 }

@@ -14,7 +14,13 @@ import dev.kelpfs.core.WildcardPattern;
  * @param dataCenter empty for all, as are {@code rack} and {@code dataNode}
  */
 public record VolumeFilter(
-        String collections, long volumeId, boolean readOnly, boolean writable, long sizeLimitBytes, String dataCenter, String rack,
+        String collections,
+        long volumeId,
+        boolean readOnly,
+        boolean writable,
+        long sizeLimitBytes,
+        String dataCenter,
+        String rack,
         String dataNode) {
     /** Selects everything, including servers without volumes. */
     public static final VolumeFilter OFF = new VolumeFilter("", 0, false, false, Long.MAX_VALUE, "", "", "");
@@ -23,7 +29,12 @@ public record VolumeFilter(
 
     /** Returns whether the filter selects everything. */
     boolean isOff() {
-        return collections.isEmpty() && volumeId == 0 && !readOnly && !writable && dataCenter.isEmpty() && rack.isEmpty()
+        return collections.isEmpty()
+                && volumeId == 0
+                && !readOnly
+                && !writable
+                && dataCenter.isEmpty()
+                && rack.isEmpty()
                 && dataNode.isEmpty();
     }
 

@@ -11,17 +11,35 @@ import dev.kelpfs.wire.master.VolumeInformationMessage;
  * @param remoteStorageName empty unless its data is in a remote tier
  */
 public record VolumeRow(
-        long id, long size, String replicaPlacement, String collection, long version, String ttl, long fileCount,
-        long deleteCount, long deletedByteCount, boolean readOnly, long compactRevision, long modifiedAtSecond,
+        long id,
+        long size,
+        String replicaPlacement,
+        String collection,
+        long version,
+        String ttl,
+        long fileCount,
+        long deleteCount,
+        long deletedByteCount,
+        boolean readOnly,
+        long compactRevision,
+        long modifiedAtSecond,
         String remoteStorageName) {
     static VolumeRow of(VolumeInformationMessage volume) {
         Ttl ttl = Ttl.fromBytes((byte) (volume.getTtl() >>> Byte.SIZE), (byte) volume.getTtl());
         return new VolumeRow(
-                Integer.toUnsignedLong(volume.getId()), volume.getSize(),
-                ReplicaPlacement.fromByte((byte) volume.getReplicaPlacement()).toString(), volume.getCollection(),
-                volume.getVersion(), ttl.toString(), volume.getFileCount(), volume.getDeleteCount(),
-                volume.getDeletedByteCount(), volume.getReadOnly(), Integer.toUnsignedLong(volume.getCompactRevision()),
-                volume.getModifiedAtSecond(), volume.getRemoteStorageName());
+                Integer.toUnsignedLong(volume.getId()),
+                volume.getSize(),
+                ReplicaPlacement.fromByte((byte) volume.getReplicaPlacement()).toString(),
+                volume.getCollection(),
+                volume.getVersion(),
+                ttl.toString(),
+                volume.getFileCount(),
+                volume.getDeleteCount(),
+                volume.getDeletedByteCount(),
+                volume.getReadOnly(),
+                Integer.toUnsignedLong(volume.getCompactRevision()),
+                volume.getModifiedAtSecond(),
+                volume.getRemoteStorageName());
     }
 
     /** Returns the number of replicas that its replication setting requires. */
@@ -35,9 +53,11 @@ public record VolumeRow(
 
     @Override
     public String toString() {
-        return "volume Id:" + id + ", Size:" + size + ", ReplicaPlacement:" + replicaPlacement + ", Collection:" + collection
+        return "volume Id:" + id + ", Size:" + size + ", ReplicaPlacement:" + replicaPlacement + ", Collection:"
+                + collection
                 + ", Version:" + version + ", Ttl:" + ttl + ", FileCount:" + fileCount + ", DeleteCount:" + deleteCount
-                + ", DeletedByteCount:" + deletedByteCount + ", ReadOnly:" + readOnly + ", ModifiedAtSecond:" + modifiedAtSecond
+                + ", DeletedByteCount:" + deletedByteCount + ", ReadOnly:" + readOnly + ", ModifiedAtSecond:"
+                + modifiedAtSecond
                 + (remoteStorageName.isEmpty() ? "" : ", RemoteStorageName:" + remoteStorageName) + " ";
     }
 }

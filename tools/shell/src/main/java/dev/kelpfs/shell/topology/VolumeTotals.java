@@ -7,7 +7,10 @@ public record VolumeTotals(long size, long fileCount, long deletedFileCount, lon
     static final VolumeTotals NONE = new VolumeTotals(0, 0, 0, 0);
 
     VolumeTotals plus(VolumeTotals other) {
-        return new VolumeTotals(size + other.size, fileCount + other.fileCount, deletedFileCount + other.deletedFileCount,
+        return new VolumeTotals(
+                size + other.size,
+                fileCount + other.fileCount,
+                deletedFileCount + other.deletedFileCount,
                 deletedBytes + other.deletedBytes);
     }
 
@@ -17,7 +20,7 @@ public record VolumeTotals(long size, long fileCount, long deletedFileCount, lon
 
     @Override
     public String toString() {
-        return "{Size:" + size + " FileCount:" + fileCount + " DeletedFileCount:" + deletedFileCount
-                + " DeletedBytes:" + deletedBytes + "}";
+        return "{Size:" + size + " FileCount:" + fileCount + " DeletedFileCount:" + deletedFileCount + " DeletedBytes:"
+                + deletedBytes + "}";
     }
 }

@@ -22,7 +22,8 @@ public final class ClusterParts {
         return cluster.servers().stream()
                 .filter(server -> server.id().equals(name) || isAt(server, name))
                 .findFirst()
-                .orElseThrow(() -> new CommandException("volume server " + name + " not found; known servers: " + cluster.servers().stream().map(StorageServer::id).collect(Collectors.joining(", "))));
+                .orElseThrow(() -> new CommandException("volume server " + name + " not found; known servers: "
+                        + cluster.servers().stream().map(StorageServer::id).collect(Collectors.joining(", "))));
     }
 
     private static boolean isAt(StorageServer server, String name) {
@@ -35,12 +36,16 @@ public final class ClusterParts {
 
     static ReplicatedVolume volume(ClusterView cluster, String id) throws CommandException {
         VolumeId volumeId = new VolumeId((int) VolumeIdFlags.one(id));
-        return cluster.volume(volumeId).orElseThrow(() -> new CommandException("volume " + volumeId + " not found; run volume.list to see the available volumes"));
+        return cluster.volume(volumeId)
+                .orElseThrow(() -> new CommandException(
+                        "volume " + volumeId + " not found; run volume.list to see the available volumes"));
     }
 
     static VolumeReplica replica(ClusterView cluster, ReplicatedVolume volume, String node) throws CommandException {
         StorageServer server = server(cluster, node);
-        return volume.replicas().stream().filter(replica -> replica.server().id().equals(server.id())).findFirst()
+        return volume.replicas().stream()
+                .filter(replica -> replica.server().id().equals(server.id()))
+                .findFirst()
                 .orElseThrow(() -> new CommandException("volume " + volume.id() + " is not on " + node + "; it is on "
                         + volume.servers().stream().map(StorageServer::id).collect(Collectors.joining(", "))));
     }

@@ -63,7 +63,14 @@ public final class PlannedSteps {
      * @param text the problem and the planned step, or its result
      */
     private record Row(
-            String action, long volume, String collection, String replication, String from, String to, boolean done, String text) {
+            String action,
+            long volume,
+            String collection,
+            String replication,
+            String from,
+            String to,
+            boolean done,
+            String text) {
         static Row of(VolumeStep step, boolean done, String text) {
             String from = switch (step) {
                 case VolumeStep.Add add -> add.source().server().id();
@@ -76,8 +83,15 @@ public final class PlannedSteps {
                 case VolumeStep.Move move -> move.target().id();
                 case VolumeStep.Trim _, VolumeStep.Stuck _ -> "";
             };
-            return new Row(action(step), step.volume().id().value(), step.volume().collection().text(),
-                    step.volume().placement().toString(), from, to, done, text);
+            return new Row(
+                    action(step),
+                    step.volume().id().value(),
+                    step.volume().collection().text(),
+                    step.volume().placement().toString(),
+                    from,
+                    to,
+                    done,
+                    text);
         }
 
         private static String action(VolumeStep step) {
@@ -100,8 +114,12 @@ public final class PlannedSteps {
     /** Fetches the current cluster state from the master. */
     public static ClusterView cluster(CommandRun run) throws ServerCallException, CommandException {
         try {
-            TopologyInfo topology = ClusterTopology.response(run.session().masters()).getTopologyInfo();
-            return ClusterView.of(topology, EcCluster.of(topology, new ReportedRatios(run.session().channels())).readable());
+            TopologyInfo topology =
+                    ClusterTopology.response(run.session().masters()).getTopologyInfo();
+            return ClusterView.of(
+                    topology,
+                    EcCluster.of(topology, new ReportedRatios(run.session().channels()))
+                            .readable());
         } catch (IllegalArgumentException invalid) {
             throw new CommandException("the master reported an invalid server address: " + invalid.getMessage());
         }
@@ -110,12 +128,21 @@ public final class PlannedSteps {
     /** Prints the steps without running them. */
     public void show(List<VolumeStep> plan) {
         if (json) {
-            run.json(plan.stream().map(step -> Row.of(step, false, step.describe())).toList());
+            run.json(plan.stream()
+                    .map(step -> Row.of(step, false, step.describe()))
+                    .toList());
             return;
         }
         plan.forEach(step -> run.out().println(step.describe()));
-        long possible = plan.stream().filter(step -> !(step instanceof VolumeStep.Stuck)).count();
-        run.out().println(plan.isEmpty() ? "nothing to do" : "dry run: " + possible + " of " + plan.size() + " steps can run now; use -apply to execute them");
+        long possible = plan.stream()
+                .filter(step -> !(step instanceof VolumeStep.Stuck))
+                .count();
+        run.out()
+                .println(
+                        plan.isEmpty()
+                                ? "nothing to do"
+                                : "dry run: " + possible + " of " + plan.size()
+                                        + " steps can run now; use -apply to execute them");
     }
 
     /**
@@ -131,10 +158,14 @@ public final class PlannedSteps {
         List<Outcome> failed = List.of();
         List<VolumeStep> plan = planner.plan(cluster(run));
         for (long roundsWithoutProgress = 0; roundsWithoutProgress <= retries; ) {
-            List<VolumeStep> possible = plan.stream().filter(step -> !(step instanceof VolumeStep.Stuck)).toList();
+            List<VolumeStep> possible = plan.stream()
+                    .filter(step -> !(step instanceof VolumeStep.Stuck))
+                    .toList();
             if (possible.isEmpty()) break;
             List<Outcome> outcomes = apply(runner, possible);
-            outcomes.stream().filter(Outcome::done).forEach(outcome -> rows.add(Row.of(outcome.step(), true, outcome.text())));
+            outcomes.stream()
+                    .filter(Outcome::done)
+                    .forEach(outcome -> rows.add(Row.of(outcome.step(), true, outcome.text())));
             failed = outcomes.stream().filter(outcome -> !outcome.done()).toList();
             if (!run.holdsLock()) throw new CommandException(run.lockLost());
             if (failed.size() == outcomes.size()) roundsWithoutProgress++;
@@ -146,7 +177,8 @@ public final class PlannedSteps {
 
     /** Runs a single step requested by the user. */
     void runStep(VolumeStep step) throws CommandException, ServerCallException, InterruptedException {
-        Outcome outcome = apply(new PlanRunner(steps, new PlanRunner.Limits(1, 1)), List.of(step)).getFirst();
+        Outcome outcome = apply(new PlanRunner(steps, new PlanRunner.Limits(1, 1)), List.of(step))
+                .getFirst();
         if (json) run.json(List.of(Row.of(step, outcome.done(), outcome.text())));
         if (!outcome.done()) throw new CommandException(outcome.text());
         awaitSeen(List.of(outcome));
@@ -154,7 +186,8 @@ public final class PlannedSteps {
 
     private List<Outcome> apply(PlanRunner runner, List<VolumeStep> plan) throws InterruptedException {
         try (Progress progress = run.progress("copying", "volumes")) {
-            progress.withTotal(plan.size(), plan.stream().mapToLong(PlannedSteps::bytes).sum());
+            progress.withTotal(
+                    plan.size(), plan.stream().mapToLong(PlannedSteps::bytes).sum());
             return runner.run(plan, run::holdsLock, new Printer(progress));
         }
     }
@@ -171,8 +204,11 @@ public final class PlannedSteps {
     private void end(List<VolumeStep> remaining, List<Outcome> failed, List<Row> rows) throws CommandException {
         List<String> problems = new ArrayList<>();
         for (VolumeStep step : remaining) {
-            Optional<String> failure = failed.stream().filter(outcome -> outcome.step().volume().id().equals(step.volume().id()))
-                    .map(Outcome::text).findFirst();
+            Optional<String> failure = failed.stream()
+                    .filter(outcome ->
+                            outcome.step().volume().id().equals(step.volume().id()))
+                    .map(Outcome::text)
+                    .findFirst();
             rows.add(Row.of(step, false, failure.orElse(step.describe())));
             problems.add(failure.orElse(step.describe()));
         }
@@ -183,7 +219,8 @@ public final class PlannedSteps {
 
     /** Waits until the master reflects the changes, since the next plan would otherwise repeat them. */
     private void awaitSeen(List<Outcome> outcomes) throws ServerCallException, CommandException, InterruptedException {
-        List<VolumeStep> done = outcomes.stream().filter(Outcome::done).map(Outcome::step).toList();
+        List<VolumeStep> done =
+                outcomes.stream().filter(Outcome::done).map(Outcome::step).toList();
         for (int polls = 0; polls < MAX_POLLS && !done.isEmpty(); polls++) {
             ClusterView now = cluster(run);
             if (done.stream().allMatch(step -> isSeen(step, now))) return;
@@ -193,10 +230,19 @@ public final class PlannedSteps {
 
     private static boolean isSeen(VolumeStep step, ClusterView now) {
         return switch (step) {
-            case VolumeStep.Add add -> now.volume(add.volume().id()).filter(volume -> volume.isOn(add.target())).isPresent();
-            case VolumeStep.Move move -> now.volume(move.volume().id())
-                    .filter(volume -> volume.isOn(move.target()) && !volume.isOn(move.source().server())).isPresent();
-            case VolumeStep.Trim trim -> now.volume(trim.volume().id()).filter(volume -> volume.isOn(trim.surplus().server())).isEmpty();
+            case VolumeStep.Add add ->
+                now.volume(add.volume().id())
+                        .filter(volume -> volume.isOn(add.target()))
+                        .isPresent();
+            case VolumeStep.Move move ->
+                now.volume(move.volume().id())
+                        .filter(volume -> volume.isOn(move.target())
+                                && !volume.isOn(move.source().server()))
+                        .isPresent();
+            case VolumeStep.Trim trim ->
+                now.volume(trim.volume().id())
+                        .filter(volume -> volume.isOn(trim.surplus().server()))
+                        .isEmpty();
             case VolumeStep.Stuck _ -> true;
         };
     }

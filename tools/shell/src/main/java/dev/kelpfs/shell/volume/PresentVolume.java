@@ -17,6 +17,7 @@ import java.util.Optional;
 final class PresentVolume {
     /** SeaweedFS masters learn of a moved or deleted volume only from the next heartbeat. */
     private static final int MAX_POLLS = 12;
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private PresentVolume() {}
@@ -54,9 +55,15 @@ final class PresentVolume {
      * known to it.
      */
     private static boolean isDeleted(CommandRun run, VolumeId volume) throws ServerCallException {
-        LookupVolumeRequest request = LookupVolumeRequest.newBuilder().addVolumeOrFileIds(volume.toString()).build();
-        return run.session().masters().callLeader("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))
-                .getVolumeIdLocationsList().stream()
+        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
+                .addVolumeOrFileIds(volume.toString())
+                .build();
+        return run
+                .session()
+                .masters()
+                .callLeader("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))
+                .getVolumeIdLocationsList()
+                .stream()
                 .allMatch(found -> found.getLocationsCount() == 0 && SeaweedErrors.isUnknownVolume(found.getError()));
     }
 }

@@ -27,9 +27,13 @@ final class Replicas {
         Replica replica = new Replica(volume, server(topology, node));
         List<Replica> all = where(topology, row -> row.id() == volume);
         if (all.contains(replica)) return replica;
-        throw new CommandException("volume " + volume + " is not on " + node + (all.isEmpty()
-                ? " or any other server"
-                : "; it is on " + all.stream().map(each -> each.server().toString()).collect(Collectors.joining(", "))));
+        throw new CommandException("volume " + volume + " is not on " + node
+                + (all.isEmpty()
+                        ? " or any other server"
+                        : "; it is on "
+                                + all.stream()
+                                        .map(each -> each.server().toString())
+                                        .collect(Collectors.joining(", "))));
     }
 
     /** Resolves a server given as {@code host:port}, {@code host:port.grpcPort} or by id. */
@@ -38,7 +42,8 @@ final class Replicas {
                 .filter(each -> each.isNamed(node))
                 .findFirst()
                 .flatMap(NodeView::server)
-                .orElseThrow(() -> new CommandException("volume server " + node + " not found; known servers: " + topology.nodes().map(NodeView::id).collect(Collectors.joining(", "))));
+                .orElseThrow(() -> new CommandException("volume server " + node + " not found; known servers: "
+                        + topology.nodes().map(NodeView::id).collect(Collectors.joining(", "))));
     }
 
     /** Returns all replicas of a collection's volumes. */
@@ -51,36 +56,47 @@ final class Replicas {
      *
      * @param nodes comma-separated servers; empty for all
      */
-    static Map<ServerAddress, List<Long>> byServer(ClusterTopology topology, String nodes, List<Long> ids) throws CommandException {
+    static Map<ServerAddress, List<Long>> byServer(ClusterTopology topology, String nodes, List<Long> ids)
+            throws CommandException {
         Set<ServerAddress> servers = new LinkedHashSet<>();
         for (String node : nodes.split(",")) {
             if (!node.isBlank()) servers.add(server(topology, node.strip()));
         }
-        if (nodes.isEmpty()) topology.nodes().flatMap(node -> node.server().stream()).forEach(servers::add);
+        if (nodes.isEmpty())
+            topology.nodes().flatMap(node -> node.server().stream()).forEach(servers::add);
         if (servers.isEmpty()) {
-            throw new CommandException(nodes.isEmpty() ? "the cluster has no volume servers"
-                    : "-node contains no server, got \"" + nodes + "\"");
+            throw new CommandException(
+                    nodes.isEmpty()
+                            ? "the cluster has no volume servers"
+                            : "-node contains no server, got \"" + nodes + "\"");
         }
         Map<ServerAddress, List<Long>> volumes = new LinkedHashMap<>();
         Set<Long> missing = new TreeSet<>(ids);
         for (ServerAddress server : servers) {
             List<Long> present = where(topology, volume -> ids.contains(volume.id())).stream()
-                    .filter(replica -> replica.server().equals(server)).map(Replica::volume).distinct().toList();
+                    .filter(replica -> replica.server().equals(server))
+                    .map(Replica::volume)
+                    .distinct()
+                    .toList();
             present.forEach(missing::remove);
             if (ids.isEmpty() || !present.isEmpty()) volumes.put(server, present);
         }
         if (!missing.isEmpty()) {
-            throw new CommandException("volume " + missing.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " not found" + (nodes.isEmpty() ? "" : " on " + nodes) + "; run volume.list to see the available volumes");
+            throw new CommandException("volume "
+                    + missing.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " not found"
+                    + (nodes.isEmpty() ? "" : " on " + nodes) + "; run volume.list to see the available volumes");
         }
         return volumes;
     }
 
     static List<Replica> where(ClusterTopology topology, Predicate<VolumeRow> filter) {
         List<Replica> replicas = new ArrayList<>();
-        topology.nodes().forEach(node -> node.server().ifPresent(server -> node.disks().stream()
-                .flatMap(disk -> disk.volumes().stream())
-                .filter(filter)
-                .forEach(volume -> replicas.add(new Replica(volume.id(), server)))));
+        topology.nodes()
+                .forEach(node -> node.server()
+                        .ifPresent(server -> node.disks().stream()
+                                .flatMap(disk -> disk.volumes().stream())
+                                .filter(filter)
+                                .forEach(volume -> replicas.add(new Replica(volume.id(), server)))));
         return replicas;
     }
 }

@@ -22,8 +22,15 @@ record ServerScrub(String server, long volumes, long files, List<Long> broken, L
     }
 
     static ServerScrub of(ServerAddress server, ScrubVolumeResponse response) {
-        return new ServerScrub(server.toString(), response.getTotalVolumes(), response.getTotalFiles(),
-                response.getBrokenVolumeIdsList().stream().map(Integer::toUnsignedLong).toList(), response.getDetailsList(), "");
+        return new ServerScrub(
+                server.toString(),
+                response.getTotalVolumes(),
+                response.getTotalFiles(),
+                response.getBrokenVolumeIdsList().stream()
+                        .map(Integer::toUnsignedLong)
+                        .toList(),
+                response.getDetailsList(),
+                "");
     }
 
     static ServerScrub failed(ServerAddress server, String error) {
@@ -31,13 +38,16 @@ record ServerScrub(String server, long volumes, long files, List<Long> broken, L
     }
 
     void print(PrintStream out, boolean withDetails) {
-        out.println(server + ": " + (error.isEmpty() ? volumes + " volumes with " + files + " files, " + broken.size() + " broken"
-                : "not scrubbed"));
+        out.println(server + ": "
+                + (error.isEmpty()
+                        ? volumes + " volumes with " + files + " files, " + broken.size() + " broken"
+                        : "not scrubbed"));
         if (withDetails) details.forEach(detail -> out.println("  " + detail));
     }
 
     static String total(List<ServerScrub> scrubs) {
-        return "total: " + scrubs.size() + " servers, " + scrubs.stream().mapToLong(ServerScrub::volumes).sum() + " volumes with "
+        return "total: " + scrubs.size() + " servers, "
+                + scrubs.stream().mapToLong(ServerScrub::volumes).sum() + " volumes with "
                 + scrubs.stream().mapToLong(ServerScrub::files).sum() + " files, "
                 + scrubs.stream().mapToLong(scrub -> scrub.broken().size()).sum() + " broken";
     }

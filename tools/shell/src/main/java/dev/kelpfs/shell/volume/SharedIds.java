@@ -19,11 +19,16 @@ final class SharedIds {
         Stream.concat(
                         whole.volumes().map(volume -> new Use(volume.id(), volume.collection())),
                         whole.ecVolumes().map(volume -> new Use(volume.id(), volume.collection())))
-                .forEach(use -> collections.computeIfAbsent(use.id(), _ -> new TreeSet<>()).add(use.collection()));
+                .forEach(use -> collections
+                        .computeIfAbsent(use.id(), _ -> new TreeSet<>())
+                        .add(use.collection()));
         List<String> warnings = new ArrayList<>();
         collections.forEach((id, names) -> {
             if (names.size() > 1) {
-                warnings.add("warning: volume id " + id + " is used by " + names.size() + " collections: " + String.join(", ", names.stream().map(name -> "\"" + name + "\"").toList()));
+                warnings.add("warning: volume id " + id + " is used by " + names.size() + " collections: "
+                        + String.join(
+                                ", ",
+                                names.stream().map(name -> "\"" + name + "\"").toList()));
             }
         });
         return warnings;

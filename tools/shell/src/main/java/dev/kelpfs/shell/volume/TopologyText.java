@@ -1,12 +1,12 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.shell.topology.DataCenterView;
 import dev.kelpfs.shell.topology.DiskUsage;
 import dev.kelpfs.shell.topology.DiskView;
 import dev.kelpfs.shell.topology.NodeView;
 import dev.kelpfs.shell.topology.RackView;
 import dev.kelpfs.shell.topology.VolumeTotals;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -56,7 +56,10 @@ final class TopologyText {
         VolumeTotals sums = topology.sums();
         text.append("total size:").append(sums.size()).append(" file_count:").append(sums.fileCount());
         if (sums.deletedFileCount() > 0) {
-            text.append(" deleted_file:").append(sums.deletedFileCount()).append(" deleted_bytes:").append(sums.deletedBytes());
+            text.append(" deleted_file:")
+                    .append(sums.deletedFileCount())
+                    .append(" deleted_bytes:")
+                    .append(sums.deletedBytes());
         }
         text.append('\n');
     }

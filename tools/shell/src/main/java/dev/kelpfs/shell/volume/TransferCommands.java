@@ -20,7 +20,8 @@ public final class TransferCommands {
             Flag.text("target", "", "target volume server, host:port"),
             Flag.text("volumeId", "", "volume id"),
             Flag.integer("ioBytePerSecond", 0, "rate limit in bytes per second; 0 uses the target's limit"),
-            PlannedSteps.APPLY, CommandRun.FORMAT);
+            PlannedSteps.APPLY,
+            CommandRun.FORMAT);
 
     private TransferCommands() {}
 
@@ -32,21 +33,34 @@ public final class TransferCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand("volume.copy", "copy a volume from one server to another",
+                new SimpleCommand(
+                        "volume.copy",
+                        "copy a volume from one server to another",
                         """
                         Creates an additional replica and verifies that it matches. If this leaves the volume over-replicated, the
                         leader eventually removes one replica.
-                        Example: volume.copy -source=10.0.0.7:8080 -target=10.0.0.8:8080 -volumeId=3""", FLAGS,
-                        run -> run(run, (volume, source, target) -> new VolumeStep.Add(volume, source, target, "needs an additional replica (manual copy)"))),
-                new SimpleCommand("volume.move", "move a volume from one server to another",
+                        Example: volume.copy -source=10.0.0.7:8080 -target=10.0.0.8:8080 -volumeId=3""",
+                        FLAGS,
+                        run -> run(
+                                run,
+                                (volume, source, target) -> new VolumeStep.Add(
+                                        volume, source, target, "needs an additional replica (manual copy)"))),
+                new SimpleCommand(
+                        "volume.move",
+                        "move a volume from one server to another",
                         """
                         Copies the volume, verifies the copy, and deletes the source. The volume is read-only during the move.
                         If the move fails, the volume is left unchanged.
-                        Example: volume.move -source=10.0.0.7:8080 -target=10.0.0.8:8080 -volumeId=3""", FLAGS,
-                        run -> run(run, (volume, source, target) -> new VolumeStep.Move(volume, source, target, "was selected for a manual move"))));
+                        Example: volume.move -source=10.0.0.7:8080 -target=10.0.0.8:8080 -volumeId=3""",
+                        FLAGS,
+                        run -> run(
+                                run,
+                                (volume, source, target) -> new VolumeStep.Move(
+                                        volume, source, target, "was selected for a manual move"))));
     }
 
-    private static void run(CommandRun run, Transfer transfer) throws CommandException, ServerCallException, InterruptedException {
+    private static void run(CommandRun run, Transfer transfer)
+            throws CommandException, ServerCallException, InterruptedException {
         boolean apply = PlannedSteps.applies(run);
         ClusterView cluster = PlannedSteps.cluster(run);
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
@@ -54,7 +68,8 @@ public final class TransferCommands {
         StorageServer target = ClusterParts.server(cluster, run.required("target"));
         if (volume.isOn(target)) throw new CommandException("volume " + volume.id() + " is already on " + target);
         VolumeStep step = transfer.step(volume, source, target);
-        PlannedSteps steps = new PlannedSteps(run, Math.max(0, run.flags().integer("ioBytePerSecond")), run.wantsJson());
+        PlannedSteps steps =
+                new PlannedSteps(run, Math.max(0, run.flags().integer("ioBytePerSecond")), run.wantsJson());
         if (apply) steps.runStep(step);
         else steps.show(List.of(step));
     }

@@ -18,21 +18,25 @@ final class UnknownLocations {
 
     static List<String> warnings(ClusterTopology whole, VolumeFilter filter) {
         List<DataCenterView> centers = whole.dataCenters();
-        List<RackView> racks = centers.stream().flatMap(center -> center.racks().stream()).toList();
+        List<RackView> racks =
+                centers.stream().flatMap(center -> center.racks().stream()).toList();
         List<String> warnings = new ArrayList<>();
         if (centers.stream().noneMatch(center -> filter.acceptsDataCenter(center.id()))) {
-            warnings.add(warning("data center", filter.dataCenter(), centers.stream().map(DataCenterView::id)));
+            warnings.add(
+                    warning("data center", filter.dataCenter(), centers.stream().map(DataCenterView::id)));
         }
         if (racks.stream().noneMatch(rack -> filter.acceptsRack(rack.id()))) {
             warnings.add(warning("rack", filter.rack(), racks.stream().map(RackView::id)));
         }
         if (whole.nodes().noneMatch(filter::acceptsNode)) {
-            warnings.add(warning("volume server", filter.dataNode(), whole.nodes().map(NodeView::id)));
+            warnings.add(
+                    warning("volume server", filter.dataNode(), whole.nodes().map(NodeView::id)));
         }
         return centers.isEmpty() ? List.of() : warnings;
     }
 
     private static String warning(String kind, String name, Stream<String> known) {
-        return "warning: " + kind + " " + name + " not found; available: " + String.join(", ", known.distinct().sorted().toList());
+        return "warning: " + kind + " " + name + " not found; available: "
+                + String.join(", ", known.distinct().sorted().toList());
     }
 }

@@ -18,7 +18,10 @@ public final class VolumeBalanceCommand implements ShellCommand {
     private static final int MAX_CONCURRENT = 1_000;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("collection", "ALL_COLLECTIONS", "balance only this collection; use _default for the unnamed collection"),
+            Flag.text(
+                    "collection",
+                    "ALL_COLLECTIONS",
+                    "balance only this collection; use _default for the unnamed collection"),
             Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
             Flag.toggle("force", false, "legacy alias for -apply"),
             Flag.integer("maxParallelization", 1, "number of parallel moves"),
@@ -52,10 +55,13 @@ public final class VolumeBalanceCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
         String collection = run.flags().text("collection");
-        Predicate<String> selected = name -> collection.equals(ALL) || name.equals(collection.equals("_default") ? "" : collection);
+        Predicate<String> selected =
+                name -> collection.equals(ALL) || name.equals(collection.equals("_default") ? "" : collection);
         if (!collection.equals(ALL)) KnownCollections.requireMatch(run, collection, selected);
-        PlannedSteps.Planner planner = cluster -> MovePlanner.balance(cluster, volume -> selected.test(volume.collection().text()));
-        PlannedSteps steps = new PlannedSteps(run, Math.max(0, run.flags().integer("ioBytePerSecond")), run.wantsJson());
+        PlannedSteps.Planner planner = cluster -> MovePlanner.balance(
+                cluster, volume -> selected.test(volume.collection().text()));
+        PlannedSteps steps =
+                new PlannedSteps(run, Math.max(0, run.flags().integer("ioBytePerSecond")), run.wantsJson());
         if (!run.flags().isOn("apply") && !run.flags().isOn("force")) {
             steps.show(planner.plan(PlannedSteps.cluster(run)));
             return;

@@ -60,9 +60,11 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
         ClusterView cluster = PlannedSteps.cluster(run);
         String id = run.flags().text("volumeId");
         List<ReplicatedVolume> volumes = id.isEmpty() ? cluster.volumes() : List.of(ClusterParts.volume(cluster, id));
-        ReplicaReconciler reconciler = new ReplicaReconciler(run.session().channels(), run.session().random());
+        ReplicaReconciler reconciler =
+                new ReplicaReconciler(run.session().channels(), run.session().random());
         List<Row> rows = new ArrayList<>();
-        List<ReplicatedVolume> replicated = volumes.stream().filter(volume -> volume.replicas().size() > 1).toList();
+        List<ReplicatedVolume> replicated =
+                volumes.stream().filter(volume -> volume.replicas().size() > 1).toList();
         try (Progress progress = run.progress("comparing", "volumes").withTotal(replicated.size(), 0)) {
             for (ReplicatedVolume volume : replicated) {
                 if (apply && !run.holdsLock()) throw new CommandException(run.lockLost());
@@ -75,7 +77,8 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
         if (json) run.json(rows);
         else if (rows.isEmpty()) run.out().println("no volume has multiple replicas");
         long different = rows.stream().filter(row -> !row.equal).count();
-        if (different > 0) throw new CommandException(different + " of " + rows.size() + " volumes have replicas that differ");
+        if (different > 0)
+            throw new CommandException(different + " of " + rows.size() + " volumes have replicas that differ");
     }
 
     /**
@@ -83,19 +86,29 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
      *
      * @return empty if the volume was deleted concurrently
      */
-    private static Optional<Row> check(CommandRun run, ReplicaReconciler reconciler, ReplicatedVolume volume, boolean apply)
+    private static Optional<Row> check(
+            CommandRun run, ReplicaReconciler reconciler, ReplicatedVolume volume, boolean apply)
             throws CommandException, ServerCallException, InterruptedException {
         if (!volume.conflict().isEmpty()) {
-            return Optional.of(new Row(volume.id().value(), false,
+            return Optional.of(new Row(
+                    volume.id().value(),
+                    false,
                     "volume " + volume.id() + " has conflicting replicas: " + volume.conflict()));
         }
         try {
-            return PresentVolume.with(run, volume, current -> reconciler.reconcile(
-                            current.id(), current.servers().stream().map(StorageServer::address).toList(),
-                            apply ? ReplicaReconciler.Mode.RECONCILE : ReplicaReconciler.Mode.COMPARE))
+            return PresentVolume.with(
+                            run,
+                            volume,
+                            current -> reconciler.reconcile(
+                                    current.id(),
+                                    current.servers().stream()
+                                            .map(StorageServer::address)
+                                            .toList(),
+                                    apply ? ReplicaReconciler.Mode.RECONCILE : ReplicaReconciler.Mode.COMPARE))
                     .map(result -> new Row(volume.id().value(), result.equal(), result.text()));
         } catch (StepFailedException failed) {
-            return Optional.of(new Row(volume.id().value(), false, "volume " + volume.id() + ": " + failed.getMessage()));
+            return Optional.of(
+                    new Row(volume.id().value(), false, "volume " + volume.id() + ": " + failed.getMessage()));
         }
     }
 }

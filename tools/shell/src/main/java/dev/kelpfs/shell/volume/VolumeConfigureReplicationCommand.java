@@ -20,7 +20,11 @@ import java.util.List;
 public final class VolumeConfigureReplicationCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "volume id; alternative to -collectionPattern"),
-            Flag.text("collectionPattern", "", "select volumes by collection pattern; supports * and ?;" + " use _default for the unnamed collection"),
+            Flag.text(
+                    "collectionPattern",
+                    "",
+                    "select volumes by collection pattern; supports * and ?;"
+                            + " use _default for the unnamed collection"),
             Flag.text("replication", "", "new replication, e.g. 001")));
 
     @Override
@@ -57,20 +61,33 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
         String changed = replication(run);
         String id = run.flags().text("volumeId");
         String pattern = run.flags().text("collectionPattern");
-        if (id.isEmpty() == pattern.isEmpty()) throw new CommandException("specify exactly one of -volumeId and -collectionPattern");
+        if (id.isEmpty() == pattern.isEmpty())
+            throw new CommandException("specify exactly one of -volumeId and -collectionPattern");
         ClusterView cluster = PlannedSteps.cluster(run);
         List<ReplicatedVolume> volumes = id.isEmpty()
-                ? cluster.volumes().stream().filter(each -> VolumeFilter.matchesCollection(pattern, each.collection().text())).toList()
+                ? cluster.volumes().stream()
+                        .filter(each -> VolumeFilter.matchesCollection(
+                                pattern, each.collection().text()))
+                        .toList()
                 : List.of(ClusterParts.volume(cluster, id));
         List<String> failures = new ArrayList<>();
         for (ReplicatedVolume volume : volumes) {
             for (StorageServer server : volume.servers()) {
                 if (!run.holdsLock()) throw new CommandException(run.lockLost());
-                VolumeConfigureRequest request =
-                        VolumeConfigureRequest.newBuilder().setVolumeId(volume.id().bits()).setReplication(changed).build();
-                String error = run.session().volumeServers().send("changing the replication of volume " + volume.id(), server.address(),
-                        MasterRpc.LONG, stub -> stub.volumeConfigure(request)).getError();
-                if (error.isEmpty()) run.out().println("set replication of volume " + volume.id() + " on " + server + " to " + changed);
+                VolumeConfigureRequest request = VolumeConfigureRequest.newBuilder()
+                        .setVolumeId(volume.id().bits())
+                        .setReplication(changed)
+                        .build();
+                String error = run.session()
+                        .volumeServers()
+                        .send(
+                                "changing the replication of volume " + volume.id(),
+                                server.address(),
+                                MasterRpc.LONG,
+                                stub -> stub.volumeConfigure(request))
+                        .getError();
+                if (error.isEmpty())
+                    run.out().println("set replication of volume " + volume.id() + " on " + server + " to " + changed);
                 else failures.add(server + ": " + error);
             }
         }

@@ -28,7 +28,11 @@ public final class VolumeDeleteCommand implements ShellCommand {
             Flag.text("node", "", "volume server, host:port"),
             Flag.text("volumeId", "", "volume id"),
             Flag.duration("timeout", "0s", "timeout; 0 means none"),
-            Flag.toggle("keepFiles", true, "first copy any files that only this replica has to the other replicas;" + " set to false for a bad replica"),
+            Flag.toggle(
+                    "keepFiles",
+                    true,
+                    "first copy any files that only this replica has to the other replicas;"
+                            + " set to false for a bad replica"),
             PlannedSteps.APPLY));
 
     @Override
@@ -65,10 +69,15 @@ public final class VolumeDeleteCommand implements ShellCommand {
         if (limit.isNegative()) throw new CommandException("-timeout must not be negative");
         ClusterTopology topology = ClusterTopology.fetch(run.session().masters());
         Replica replica = Replicas.on(topology, node, volume);
-        String others = Replicas.where(topology, row -> row.id() == volume).stream().map(Replica::server)
-                .filter(server -> !server.equals(replica.server())).map(String::valueOf).collect(Collectors.joining(", "));
+        String others = Replicas.where(topology, row -> row.id() == volume).stream()
+                .map(Replica::server)
+                .filter(server -> !server.equals(replica.server()))
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "));
         if (!apply) {
-            run.out().println("dry run: would delete volume " + volume + " from " + replica.server() + (others.isEmpty() ? ", which holds the only replica" : "; replicas remain on " + others));
+            run.out()
+                    .println("dry run: would delete volume " + volume + " from " + replica.server()
+                            + (others.isEmpty() ? ", which holds the only replica" : "; replicas remain on " + others));
             return;
         }
         if (!others.isEmpty() && run.flags().isOn("keepFiles")) {
@@ -76,36 +85,51 @@ public final class VolumeDeleteCommand implements ShellCommand {
             return;
         }
         Duration timeout = limit.isZero() ? DEFAULT_TIMEOUT : limit;
-        VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder().setVolumeId((int) volume).build();
+        VolumeDeleteRequest request =
+                VolumeDeleteRequest.newBuilder().setVolumeId((int) volume).build();
         VolumeServerRpc servers = run.session().volumeServers();
         servers.send("deleting volume " + volume, replica.server(), timeout, stub -> stub.volumeDelete(request));
         if (exists(servers, replica)) {
-            throw new CommandException("volume " + volume + " is still present on " + replica.server() + " after being deleted");
+            throw new CommandException(
+                    "volume " + volume + " is still present on " + replica.server() + " after being deleted");
         }
-        run.out().println("deleted volume " + volume + " from " + replica.server() + (others.isEmpty() ? ", which held the only replica" : ""));
+        run.out()
+                .println("deleted volume " + volume + " from " + replica.server()
+                        + (others.isEmpty() ? ", which held the only replica" : ""));
     }
 
     /**
      * Deletes a replica after syncing it to the others. An over-replicated volume, e.g. after volume.copy, may have
      * received writes on only one replica.
      */
-    private static void deleteSurplus(CommandRun run, String node) throws CommandException, ServerCallException, InterruptedException {
+    private static void deleteSurplus(CommandRun run, String node)
+            throws CommandException, ServerCallException, InterruptedException {
         ClusterView cluster = PlannedSteps.cluster(run);
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
         VolumeReplica surplus = ClusterParts.replica(cluster, volume, node);
-        List<VolumeReplica> kept = volume.replicas().stream().filter(other -> !other.equals(surplus)).toList();
+        List<VolumeReplica> kept = volume.replicas().stream()
+                .filter(other -> !other.equals(surplus))
+                .toList();
         try {
-            if (!volume.conflict().isEmpty()) throw new CommandException("volume " + volume.id() + ": " + volume.conflict());
-            new PlannedSteps(run, 0, false).runStep(new VolumeStep.Trim(volume, surplus, kept, "has a replica selected for deletion"));
+            if (!volume.conflict().isEmpty())
+                throw new CommandException("volume " + volume.id() + ": " + volume.conflict());
+            new PlannedSteps(run, 0, false)
+                    .runStep(new VolumeStep.Trim(volume, surplus, kept, "has a replica selected for deletion"));
         } catch (CommandException failed) {
-            throw new CommandException(failed.getMessage() + "; if this replica is bad, use -keepFiles=false to delete it anyway");
+            throw new CommandException(
+                    failed.getMessage() + "; if this replica is bad, use -keepFiles=false to delete it anyway");
         }
     }
 
     private static boolean exists(VolumeServerRpc servers, Replica replica) throws ServerCallException {
-        VolumeStatusRequest request = VolumeStatusRequest.newBuilder().setVolumeId((int) replica.volume()).build();
+        VolumeStatusRequest request = VolumeStatusRequest.newBuilder()
+                .setVolumeId((int) replica.volume())
+                .build();
         try {
-            servers.send("status request for volume " + replica.volume(), replica.server(), Duration.ofSeconds(10),
+            servers.send(
+                    "status request for volume " + replica.volume(),
+                    replica.server(),
+                    Duration.ofSeconds(10),
                     stub -> stub.volumeStatus(request));
             return true;
         } catch (ServerCallException rejected) {

@@ -22,7 +22,10 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
     private static final long SUPERBLOCK_BYTES = 8;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("collectionPattern", "", "collection name pattern; supports * and ?; use _default for the unnamed collection"),
+            Flag.text(
+                    "collectionPattern",
+                    "",
+                    "collection name pattern; supports * and ?; use _default for the unnamed collection"),
             Flag.duration("quietFor", "24h", "select only volumes with no writes for this long"),
             Flag.toggle("apply", false, "delete the volumes; without this flag, do a dry run"),
             Flag.toggle("force", false, "legacy alias for -apply")));
@@ -58,11 +61,13 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
         Duration quiet = run.flags().duration("quietFor");
         long latest = run.session().clock().instant().minus(quiet).getEpochSecond();
         String pattern = run.flags().text("collectionPattern");
-        if (!pattern.isEmpty()) KnownCollections.requireMatch(run, pattern, name -> VolumeFilter.matchesCollection(pattern, name));
+        if (!pattern.isEmpty())
+            KnownCollections.requireMatch(run, pattern, name -> VolumeFilter.matchesCollection(pattern, name));
         List<String> failures = new ArrayList<>();
         for (ReplicatedVolume volume : PlannedSteps.cluster(run).volumes()) {
-            boolean chosen = VolumeFilter.matchesCollection(pattern, volume.collection().text())
-                    && volume.replicas().stream().allMatch(replica -> isEmpty(replica, latest));
+            boolean chosen =
+                    VolumeFilter.matchesCollection(pattern, volume.collection().text())
+                            && volume.replicas().stream().allMatch(replica -> isEmpty(replica, latest));
             if (!chosen) continue;
             run.out().println("volume " + volume.id() + " is empty on " + volume.servers());
             if (apply) delete(run, volume, failures);
@@ -72,16 +77,26 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
     }
 
     private static boolean isEmpty(VolumeReplica replica, long latest) {
-        return replica.bytes() <= SUPERBLOCK_BYTES && replica.modifiedEpochSeconds() > 0 && replica.modifiedEpochSeconds() <= latest;
+        return replica.bytes() <= SUPERBLOCK_BYTES
+                && replica.modifiedEpochSeconds() > 0
+                && replica.modifiedEpochSeconds() <= latest;
     }
 
     private static void delete(CommandRun run, ReplicatedVolume volume, List<String> failures) throws CommandException {
-        VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder().setVolumeId(volume.id().bits()).setOnlyEmpty(true).build();
+        VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder()
+                .setVolumeId(volume.id().bits())
+                .setOnlyEmpty(true)
+                .build();
         for (VolumeReplica replica : volume.replicas()) {
             if (!run.holdsLock()) throw new CommandException(run.lockLost());
             try {
-                run.session().volumeServers().send("deleting volume " + volume.id(), replica.server().address(), MasterRpc.LONG,
-                        stub -> stub.volumeDelete(request));
+                run.session()
+                        .volumeServers()
+                        .send(
+                                "deleting volume " + volume.id(),
+                                replica.server().address(),
+                                MasterRpc.LONG,
+                                stub -> stub.volumeDelete(request));
                 run.out().println("deleted volume " + volume.id() + " from " + replica.server());
             } catch (ServerCallException rejected) {
                 failures.add(String.valueOf(rejected.getMessage()));

@@ -20,11 +20,15 @@ public final class VolumeFixReplicationCommand implements ShellCommand {
     private static final int MAX_CONCURRENT = 1_000;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("collectionPattern", "", "collection name pattern; supports * and ?; use _default for the unnamed collection"),
+            Flag.text(
+                    "collectionPattern",
+                    "",
+                    "collection name pattern; supports * and ?; use _default for the unnamed collection"),
             Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
             Flag.toggle("force", false, "legacy alias for -apply"),
             Flag.toggle("doDelete", true, "also remove excess replicas"),
-            Flag.toggle("doCheck", true, "accepted for compatibility; replicas are always compared before one is removed"),
+            Flag.toggle(
+                    "doCheck", true, "accepted for compatibility; replicas are always compared before one is removed"),
             Flag.integer("maxParallelization", 10, "number of volumes to process in parallel"),
             Flag.integer("maxParallelizationPerServer", 1, "maximum concurrent copies to one server"),
             Flag.integer("retry", 5, "number of times to retry a failed step"),
@@ -67,17 +71,20 @@ public final class VolumeFixReplicationCommand implements ShellCommand {
             return;
         }
         run.requireLock();
-        PlanRunner.Limits limits = new PlanRunner.Limits(number(run, "maxParallelization"), number(run, "maxParallelizationPerServer"));
+        PlanRunner.Limits limits =
+                new PlanRunner.Limits(number(run, "maxParallelization"), number(run, "maxParallelizationPerServer"));
         steps.runAll(planner, limits, Math.clamp(run.flags().integer("retry"), 0, MAX_CONCURRENT));
     }
 
     private static PlannedSteps.Planner planner(CommandRun run) throws CommandException, ServerCallException {
         String pattern = run.flags().text("collectionPattern");
-        if (!pattern.isEmpty()) KnownCollections.requireMatch(run, pattern, name -> VolumeFilter.matchesCollection(pattern, name));
+        if (!pattern.isEmpty())
+            KnownCollections.requireMatch(run, pattern, name -> VolumeFilter.matchesCollection(pattern, name));
         boolean removes = run.flags().isOn("doDelete");
         long maxVolumes = run.flags().integer("volumesPerStep");
         if (maxVolumes < 0) throw new CommandException("-volumesPerStep must not be negative, got " + maxVolumes);
-        Predicate<ReplicatedVolume> selected = volume -> VolumeFilter.matchesCollection(pattern, volume.collection().text());
+        Predicate<ReplicatedVolume> selected = volume ->
+                VolumeFilter.matchesCollection(pattern, volume.collection().text());
         return cluster -> RepairPlanner.plan(cluster, selected).stream()
                 .filter(step -> removes || !(step instanceof VolumeStep.Trim))
                 .limit(maxVolumes == 0 ? Long.MAX_VALUE : maxVolumes)

@@ -6,8 +6,8 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
-import dev.kelpfs.repair.orphan.OrphanSearch.Found;
 import dev.kelpfs.repair.orphan.OrphanSearch;
+import dev.kelpfs.repair.orphan.OrphanSearch.Found;
 import dev.kelpfs.repair.orphan.ReferencedFiles;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.shell.client.ServerCallException;
@@ -36,12 +36,21 @@ public final class VolumeFsckCommand implements ShellCommand {
             Flag.toggle("findMissingChunksInFiler", false, "find files with missing data instead of orphans"),
             Flag.toggle("reallyDeleteFromVolume", false, "delete orphaned data"),
             Flag.toggle("forcePurging", false, "also delete orphans that exist on only some replicas"),
-            Flag.duration("cutoffTimeAgo", "5h", "ignore data newer than this, since its upload may still be in progress"),
-            Flag.toggle("reallyDeleteFilerEntries", false, "with -findMissingChunksInFiler: delete files whose data is permanently lost"),
-            Flag.toggle("skipEcVolumes", false, "accepted for compatibility; erasure-coded volumes are never scanned for orphans"),
+            Flag.duration(
+                    "cutoffTimeAgo", "5h", "ignore data newer than this, since its upload may still be in progress"),
+            Flag.toggle(
+                    "reallyDeleteFilerEntries",
+                    false,
+                    "with -findMissingChunksInFiler: delete files whose data is permanently lost"),
+            Flag.toggle(
+                    "skipEcVolumes",
+                    false,
+                    "accepted for compatibility; erasure-coded volumes are never scanned for orphans"),
             Flag.text("tempPath", "", "accepted for compatibility; no temporary files are written"),
-            Flag.duration("modifyTimeAgo", "0", "check only data modified within this duration").rejected("age filter for orphans"),
-            Flag.toggle("verifyNeedles", false, "also read file data").rejected("content verification in this command (use volume.scrub)"),
+            Flag.duration("modifyTimeAgo", "0", "check only data modified within this duration")
+                    .rejected("age filter for orphans"),
+            Flag.toggle("verifyNeedles", false, "also read file data")
+                    .rejected("content verification in this command (use volume.scrub)"),
             Flag.toggle("v", false, "list each orphan"),
             CommandRun.FORMAT));
 
@@ -87,7 +96,8 @@ public final class VolumeFsckCommand implements ShellCommand {
         List<VolumeId> ids = volumes.stream().map(ReplicatedVolume::id).toList();
         try (ReferencedFiles references = new ReferencedFiles(ids, run.session().random())) {
             long files;
-            try (Progress progress = run.progress("scanning metadata", "chunks").withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0)) {
+            try (Progress progress = run.progress("scanning metadata", "chunks")
+                    .withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0)) {
                 files = new FilerReferences(run.session().filer().client(), references, progress).collect();
             }
             if (!run.wantsJson()) run.out().println("the filer has " + files + " files");
@@ -99,7 +109,8 @@ public final class VolumeFsckCommand implements ShellCommand {
                 try (FilerClient filer = run.session().filer().connect(other);
                         Progress progress = run.progress("scanning metadata on " + other, "chunks")) {
                     long more = new FilerReferences(filer, references, progress).collect();
-                    if (!run.wantsJson()) run.out().println("filer " + other + " (separate metadata store) has " + more + " files");
+                    if (!run.wantsJson())
+                        run.out().println("filer " + other + " (separate metadata store) has " + more + " files");
                 }
             }
             try (Progress progress = run.progress("comparing", "volumes").withTotal(volumes.size(), 0)) {
@@ -112,7 +123,10 @@ public final class VolumeFsckCommand implements ShellCommand {
     private static void checkAllStoresOnline(CommandRun run, List<KnownNames> known) throws CommandException {
         List<OfflineFiler> offline = OfflineFiler.of(known);
         if (offline.isEmpty()) return;
-        String reason = String.join("; ", offline.stream().map(OfflineFiler::toString).toList()) + ": its files' data would be treated as orphaned. Restart it, or if it is permanently gone, run" + " cluster.forget -filer=" + offline.getFirst().filer();
+        String reason =
+                String.join("; ", offline.stream().map(OfflineFiler::toString).toList())
+                        + ": its files' data would be treated as orphaned. Restart it, or if it is permanently gone, run"
+                        + " cluster.forget -filer=" + offline.getFirst().filer();
         if (run.flags().isOn("reallyDeleteFromVolume")) throw new CommandException(reason);
         run.err().println(reason);
     }
@@ -120,39 +134,56 @@ public final class VolumeFsckCommand implements ShellCommand {
     /** The orphans in one replica of a volume. */
     record Row(String dataNode, long volume, long entries, long orphans, long orphanBytes) {
         static Row of(ReplicatedVolume volume, Found found) {
-            return new Row(found.server().id(), volume.id().value(), found.files(), found.orphans().size(), found.orphanBytes());
+            return new Row(
+                    found.server().id(),
+                    volume.id().value(),
+                    found.files(),
+                    found.orphans().size(),
+                    found.orphanBytes());
         }
 
         @Override
         public String toString() {
             double percent = entries == 0 ? 0 : 100.0 * orphans / entries;
-            return String.format(Locale.ROOT, "dataNode:%s\tvolume:%d\tentries:%d\torphan:%d\t%.2f%%\t%dB",
-                    dataNode, volume, entries, orphans, percent, orphanBytes);
+            return String.format(
+                    Locale.ROOT,
+                    "dataNode:%s\tvolume:%d\tentries:%d\torphan:%d\t%.2f%%\t%dB",
+                    dataNode,
+                    volume,
+                    entries,
+                    orphans,
+                    percent,
+                    orphanBytes);
         }
     }
 
-    private static void findOrphans(CommandRun run, List<ReplicatedVolume> volumes, ReferencedFiles references, Progress progress)
+    private static void findOrphans(
+            CommandRun run, List<ReplicatedVolume> volumes, ReferencedFiles references, Progress progress)
             throws CommandException, ServerCallException, InterruptedException {
         boolean json = run.wantsJson();
         boolean isDeleting = run.flags().isOn("reallyDeleteFromVolume");
         Instant storedBefore = run.session().clock().instant().minus(run.flags().duration("cutoffTimeAgo"));
-        OrphanSearch search = new OrphanSearch(run.session().channels(), run.session().random());
+        OrphanSearch search =
+                new OrphanSearch(run.session().channels(), run.session().random());
         List<String> failures = new ArrayList<>();
         long orphans = 0;
         long deleted = 0;
         for (ReplicatedVolume volume : volumes) {
             try {
-                List<Found> found = PresentVolume.with(run, volume, current -> search.find(current, references, storedBefore))
+                List<Found> found = PresentVolume.with(
+                                run, volume, current -> search.find(current, references, storedBefore))
                         .orElse(List.of());
                 for (Found each : found) {
                     if (each.orphans().isEmpty()) continue;
                     orphans += each.orphans().size();
                     if (json) run.json(Row.of(volume, each));
                     else run.out().println(Row.of(volume, each));
-                    if (run.flags().isOn("v")) each.orphans().forEach(key -> run.out().println(volume.id() + "," + key));
+                    if (run.flags().isOn("v"))
+                        each.orphans().forEach(key -> run.out().println(volume.id() + "," + key));
                 }
                 if (isDeleting && !run.holdsLock()) throw new CommandException(run.lockLost());
-                if (isDeleting) deleted += search.delete(volume.id(), found, !run.flags().isOn("forcePurging"));
+                if (isDeleting)
+                    deleted += search.delete(volume.id(), found, !run.flags().isOn("forcePurging"));
             } catch (StepFailedException failed) {
                 failures.add("volume " + volume.id() + ": " + failed.getMessage());
             }
@@ -178,8 +209,10 @@ public final class VolumeFsckCommand implements ShellCommand {
             else run.out().println(result.path() + ": " + result.problem());
             if (isDeleting && isDeleted(run, json, lost, result.path())) count[2]++;
         };
-        try (Progress progress = run.progress("checking", "chunks").withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0)) {
-            new FileVerification(filer, new ChunkCheck(run.session())).below("/", entry -> true, report.countedBy(progress));
+        try (Progress progress = run.progress("checking", "chunks")
+                .withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0)) {
+            new FileVerification(filer, new ChunkCheck(run.session()))
+                    .below("/", entry -> true, report.countedBy(progress));
         }
         if (!json) run.out().println("checked " + count[0] + " files, " + count[1] + " with missing data");
         if (!json && isDeleting) run.out().println("deleted " + count[2] + " files");
@@ -200,11 +233,13 @@ public final class VolumeFsckCommand implements ShellCommand {
         List<ReplicatedVolume> all = PlannedSteps.cluster(run).volumes();
         List<Long> ids = VolumeIdFlags.list(run.flags().text("volumeId"));
         for (long id : ids) {
-            if (all.stream().noneMatch(volume -> volume.id().value() == id)) throw new CommandException("volume " + id + " not found");
+            if (all.stream().noneMatch(volume -> volume.id().value() == id))
+                throw new CommandException("volume " + id + " not found");
         }
         String collection = run.flags().text("collection");
         if (!collection.isEmpty()) {
-            KnownCollections.requireMatch(run, collection, name -> name.equals(collection.equals("_default") ? "" : collection));
+            KnownCollections.requireMatch(
+                    run, collection, name -> name.equals(collection.equals("_default") ? "" : collection));
         }
         return all.stream()
                 .filter(volume -> ids.isEmpty() || ids.contains(volume.id().value()))

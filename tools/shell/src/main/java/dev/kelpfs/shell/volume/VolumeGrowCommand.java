@@ -55,26 +55,45 @@ public final class VolumeGrowCommand implements ShellCommand {
         run.rejectArguments();
         String collection = run.required("collection");
         long count = run.flags().integer("count");
-        if (count < 1 || count > MAX_VOLUMES) throw new CommandException("-count must be between 1 and " + MAX_VOLUMES + ", got " + count);
+        if (count < 1 || count > MAX_VOLUMES)
+            throw new CommandException("-count must be between 1 and " + MAX_VOLUMES + ", got " + count);
         MasterRpc masters = run.session().masters();
         ClusterTopology before = ClusterTopology.fetch(masters);
-        DiskView disk = before.nodes().flatMap(node -> node.disks().stream())
-                .filter(each -> each.volumes().stream().anyMatch(volume -> volume.collection().equals(collection))).findFirst()
-                .orElseThrow(() -> new CommandException("collection " + collection + " has no volume to copy the replication setting from;" + " see collection.list, or write a file to create the collection"));
-        VolumeRow template = disk.volumes().stream().filter(volume -> volume.collection().equals(collection)).findFirst().orElseThrow();
+        DiskView disk = before.nodes()
+                .flatMap(node -> node.disks().stream())
+                .filter(each -> each.volumes().stream()
+                        .anyMatch(volume -> volume.collection().equals(collection)))
+                .findFirst()
+                .orElseThrow(() -> new CommandException(
+                        "collection " + collection + " has no volume to copy the replication setting from;"
+                                + " see collection.list, or write a file to create the collection"));
+        VolumeRow template = disk.volumes().stream()
+                .filter(volume -> volume.collection().equals(collection))
+                .findFirst()
+                .orElseThrow();
         String type = run.flags().text("diskType");
         VolumeGrowRequest request = VolumeGrowRequest.newBuilder()
-                .setWritableVolumeCount((int) count).setCollection(collection).setReplication(template.replicaPlacement()).setTtl(template.ttl())
-                .setDiskType(type.isEmpty() ? disk.type() : type).setDataCenter(run.flags().text("dataCenter"))
-                .setRack(run.flags().text("rack")).setDataNode(run.flags().text("dataNode")).build();
+                .setWritableVolumeCount((int) count)
+                .setCollection(collection)
+                .setReplication(template.replicaPlacement())
+                .setTtl(template.ttl())
+                .setDiskType(type.isEmpty() ? disk.type() : type)
+                .setDataCenter(run.flags().text("dataCenter"))
+                .setRack(run.flags().text("rack"))
+                .setDataNode(run.flags().text("dataNode"))
+                .build();
         masters.callLeader("creating volumes", MasterRpc.LONG, stub -> stub.volumeGrow(request));
         Set<Long> created = ids(ClusterTopology.fetch(masters), collection);
         created.removeAll(ids(before, collection));
-        run.out().println("created " + created.size() + " volumes in collection " + collection + ": " + created.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+        run.out()
+                .println("created " + created.size() + " volumes in collection " + collection + ": "
+                        + created.stream().map(String::valueOf).collect(Collectors.joining(", ")));
     }
 
     private static Set<Long> ids(ClusterTopology topology, String collection) {
-        return topology.volumes().filter(volume -> volume.collection().equals(collection)).map(VolumeRow::id)
+        return topology.volumes()
+                .filter(volume -> volume.collection().equals(collection))
+                .map(VolumeRow::id)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

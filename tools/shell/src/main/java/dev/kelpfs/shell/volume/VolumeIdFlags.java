@@ -20,7 +20,8 @@ public final class VolumeIdFlags {
         for (String item : text.split(",")) {
             if (!item.isBlank()) ids.add(one(item.strip()));
         }
-        if (ids.isEmpty() && !text.isEmpty()) throw new CommandException("-volumeId contains no volume id, got \"" + text + "\"");
+        if (ids.isEmpty() && !text.isEmpty())
+            throw new CommandException("-volumeId contains no volume id, got \"" + text + "\"");
         return List.copyOf(ids);
     }
 
@@ -39,7 +40,8 @@ public final class VolumeIdFlags {
      */
     static long checkRange(long id) throws CommandException {
         if (id < 1 || id > MAX_ID) {
-            throw new CommandException("-volumeId must be between 1 and " + MAX_ID + ", got " + Long.toUnsignedString(id));
+            throw new CommandException(
+                    "-volumeId must be between 1 and " + MAX_ID + ", got " + Long.toUnsignedString(id));
         }
         return id;
     }

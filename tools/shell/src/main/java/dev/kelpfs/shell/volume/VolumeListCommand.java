@@ -17,8 +17,14 @@ public final class VolumeListCommand implements ShellCommand {
     private static final int MIB_SHIFT = 20;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.integer("v", TopologyText.ALL, "level of detail: 0 topology, 1 data centers, 2 racks, 3 servers, 4 disks, 5 volumes"),
-            Flag.text("collectionPattern", "", "collection name pattern; supports * and ?; use _default for the unnamed collection"),
+            Flag.integer(
+                    "v",
+                    TopologyText.ALL,
+                    "level of detail: 0 topology, 1 data centers, 2 racks, 3 servers, 4 disks, 5 volumes"),
+            Flag.text(
+                    "collectionPattern",
+                    "",
+                    "collection name pattern; supports * and ?; use _default for the unnamed collection"),
             Flag.toggle("readonly", false, "show only read-only volumes"),
             Flag.toggle("writable", false, "show only volumes that are writable and not full"),
             Flag.integer("volumeId", 0, "show only this volume"),
@@ -79,7 +85,14 @@ public final class VolumeListCommand implements ShellCommand {
         if (flags.isOn("readonly") && flags.isOn("writable")) {
             throw new CommandException("-readonly and -writable are mutually exclusive");
         }
-        return new VolumeFilter(flags.text("collectionPattern"), id, flags.isOn("readonly"), flags.isOn("writable"),
-                sizeLimitMb << MIB_SHIFT, flags.text("dataCenter"), flags.text("rack"), flags.text("dataNode"));
+        return new VolumeFilter(
+                flags.text("collectionPattern"),
+                id,
+                flags.isOn("readonly"),
+                flags.isOn("writable"),
+                sizeLimitMb << MIB_SHIFT,
+                flags.text("dataCenter"),
+                flags.text("rack"),
+                flags.text("dataNode"));
     }
 }

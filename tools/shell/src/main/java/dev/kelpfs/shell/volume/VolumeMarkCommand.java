@@ -2,8 +2,8 @@ package dev.kelpfs.shell.volume;
 
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.MasterRpc;
+import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.VolumeServerRpc;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
@@ -24,7 +24,11 @@ public final class VolumeMarkCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("node", "", "volume server, host:port"),
             Flag.text("volumeId", "", "volume id"),
-            Flag.text("collection", "", "mark all replicas in this collection, instead of -node and -volumeId;" + " use _default for the unnamed collection"),
+            Flag.text(
+                    "collection",
+                    "",
+                    "mark all replicas in this collection, instead of -node and -volumeId;"
+                            + " use _default for the unnamed collection"),
             Flag.toggle("writable", false, "mark as writable"),
             Flag.toggle("readonly", false, "mark as read-only, rejecting deletions too"),
             Flag.toggle("readonlyCanDelete", false, "mark as read-only, but allow deletions")));
@@ -73,7 +77,8 @@ public final class VolumeMarkCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         Mark mark = mark(run);
-        List<Replica> replicas = replicas(run, ClusterTopology.fetch(run.session().masters()));
+        List<Replica> replicas =
+                replicas(run, ClusterTopology.fetch(run.session().masters()));
         List<String> failures = new ArrayList<>();
         int marked = 0;
         for (Replica replica : replicas) {
@@ -90,38 +95,61 @@ public final class VolumeMarkCommand implements ShellCommand {
             }
         }
         if (!failures.isEmpty()) {
-            throw new CommandException("failed to mark " + (replicas.size() - marked) + " of " + replicas.size() + " replicas: " + String.join("; ", failures));
+            throw new CommandException("failed to mark " + (replicas.size() - marked) + " of " + replicas.size()
+                    + " replicas: " + String.join("; ", failures));
         }
     }
 
     private static Mark mark(CommandRun run) throws CommandException {
-        List<Mark> selected = Stream.of(Mark.values()).filter(mark -> run.flags().isOn(mark.flag)).toList();
-        if (selected.size() != 1) throw new CommandException("specify exactly one of -writable, -readonly and -readonlyCanDelete");
+        List<Mark> selected = Stream.of(Mark.values())
+                .filter(mark -> run.flags().isOn(mark.flag))
+                .toList();
+        if (selected.size() != 1)
+            throw new CommandException("specify exactly one of -writable, -readonly and -readonlyCanDelete");
         return selected.getFirst();
     }
 
     private static List<Replica> replicas(CommandRun run, ClusterTopology topology) throws CommandException {
         String collection = run.flags().text("collection");
-        boolean single = !run.flags().text("node").isEmpty() || !run.flags().text("volumeId").isEmpty();
-        if (single == !collection.isEmpty()) throw new CommandException("specify either -node and -volumeId, or -collection");
-        if (single) return List.of(Replicas.on(topology, run.required("node"), VolumeIdFlags.one(run.required("volumeId"))));
+        boolean single = !run.flags().text("node").isEmpty()
+                || !run.flags().text("volumeId").isEmpty();
+        if (single == !collection.isEmpty())
+            throw new CommandException("specify either -node and -volumeId, or -collection");
+        if (single)
+            return List.of(Replicas.on(topology, run.required("node"), VolumeIdFlags.one(run.required("volumeId"))));
         List<Replica> replicas = Replicas.ofCollection(topology, collection.equals(UNNAMED) ? "" : collection);
         if (replicas.isEmpty()) throw new CommandException("collection " + collection + " has no volumes");
         return replicas;
     }
 
-    private static void mark(VolumeServerRpc servers, Replica replica, Mark mark) throws ServerCallException, CommandException {
+    private static void mark(VolumeServerRpc servers, Replica replica, Mark mark)
+            throws ServerCallException, CommandException {
         String operation = "marking volume " + replica.volume();
         int id = (int) replica.volume();
         servers.send(operation, replica.server(), MasterRpc.SHORT, stub -> switch (mark) {
-            case WRITABLE -> stub.volumeMarkWritable(VolumeMarkWritableRequest.newBuilder().setVolumeId(id).build());
-            case READONLY, READONLY_CAN_DELETE -> stub.volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
-                    .setVolumeId(id).setPersist(true).setCanDelete(mark == Mark.READONLY_CAN_DELETE).build());
+            case WRITABLE ->
+                stub.volumeMarkWritable(
+                        VolumeMarkWritableRequest.newBuilder().setVolumeId(id).build());
+            case READONLY, READONLY_CAN_DELETE ->
+                stub.volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
+                        .setVolumeId(id)
+                        .setPersist(true)
+                        .setCanDelete(mark == Mark.READONLY_CAN_DELETE)
+                        .build());
         });
-        boolean readOnly = servers.send("status request for volume " + replica.volume(), replica.server(), MasterRpc.SHORT,
-                stub -> stub.volumeStatus(VolumeStatusRequest.newBuilder().setVolumeId(id).build())).getIsReadOnly();
+        boolean readOnly = servers.send(
+                        "status request for volume " + replica.volume(),
+                        replica.server(),
+                        MasterRpc.SHORT,
+                        stub -> stub.volumeStatus(
+                                VolumeStatusRequest.newBuilder().setVolumeId(id).build()))
+                .getIsReadOnly();
         if (readOnly == (mark == Mark.WRITABLE)) {
-            throw new CommandException("volume " + replica.volume() + " on " + replica.server() + " was marked but is still " + (readOnly ? "read-only: its disk is low on space, or a scrub found corruption; see the server log" : "writable"));
+            throw new CommandException(
+                    "volume " + replica.volume() + " on " + replica.server() + " was marked but is still "
+                            + (readOnly
+                                    ? "read-only: its disk is low on space, or a scrub found corruption; see the server log"
+                                    : "writable"));
         }
     }
 }

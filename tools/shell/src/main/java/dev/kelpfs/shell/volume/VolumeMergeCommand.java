@@ -55,11 +55,17 @@ public final class VolumeMergeCommand implements ShellCommand {
             throw new CommandException("volume " + volume.id() + " has conflicting replicas: " + volume.conflict());
         }
         try (Progress _ = run.progress("comparing volume " + volume.id(), "")) {
-            ReplicaReconciler.Result result = new ReplicaReconciler(run.session().channels(), run.session().random()).reconcile(
-                    volume.id(), volume.servers().stream().map(StorageServer::address).toList(),
-                    apply ? ReplicaReconciler.Mode.UNITE : ReplicaReconciler.Mode.COMPARE);
+            ReplicaReconciler.Result result = new ReplicaReconciler(
+                            run.session().channels(), run.session().random())
+                    .reconcile(
+                            volume.id(),
+                            volume.servers().stream()
+                                    .map(StorageServer::address)
+                                    .toList(),
+                            apply ? ReplicaReconciler.Mode.UNITE : ReplicaReconciler.Mode.COMPARE);
             run.out().println(result.text());
-            if (apply && !result.equal()) throw new CommandException("the replicas still differ; retry when the volume is not being written to");
+            if (apply && !result.equal())
+                throw new CommandException("the replicas still differ; retry when the volume is not being written to");
         } catch (StepFailedException failed) {
             throw new CommandException(String.valueOf(failed.getMessage()));
         }

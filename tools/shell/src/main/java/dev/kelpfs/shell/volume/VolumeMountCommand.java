@@ -13,9 +13,8 @@ import java.util.List;
 
 /** The {@code volume.mount} command. */
 public final class VolumeMountCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "volume server, host:port"),
-            Flag.text("volumeId", "", "volume id")));
+    private static final FlagTable FLAGS = FlagTable.bare(
+            List.of(Flag.text("node", "", "volume server, host:port"), Flag.text("volumeId", "", "volume id")));
 
     @Override
     public String name() {
@@ -49,8 +48,15 @@ public final class VolumeMountCommand implements ShellCommand {
         run.rejectArguments();
         StorageServer server = ClusterParts.server(PlannedSteps.cluster(run), run.required("node"));
         long volume = VolumeIdFlags.one(run.required("volumeId"));
-        run.session().volumeServers().send("mounting volume " + volume, server.address(), MasterRpc.LONG,
-                stub -> stub.volumeMount(VolumeMountRequest.newBuilder().setVolumeId((int) volume).build()));
+        run.session()
+                .volumeServers()
+                .send(
+                        "mounting volume " + volume,
+                        server.address(),
+                        MasterRpc.LONG,
+                        stub -> stub.volumeMount(VolumeMountRequest.newBuilder()
+                                .setVolumeId((int) volume)
+                                .build()));
         run.out().println("mounted volume " + volume + " on " + server);
     }
 }

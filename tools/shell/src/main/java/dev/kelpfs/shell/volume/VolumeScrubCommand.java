@@ -25,13 +25,15 @@ import java.util.concurrent.Executors;
 public final class VolumeScrubCommand implements ShellCommand {
     /** Long, because a rate-limited read of terabytes takes days. */
     private static final Duration TIMEOUT = Duration.ofDays(30);
+
     private static final int MAX_CONCURRENT = 1_000;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("node", "", "scrub only these volume servers (comma-separated host:port)"),
             Flag.text("volumeId", "", "comma-separated ids of the volumes to scrub"),
             Flag.text("mode", "full", "index reads only the index files; local and full read every record"),
-            Flag.toggle("markBrokenReadonly", false, "mark corrupt volumes as read-only; persists across server restarts"),
+            Flag.toggle(
+                    "markBrokenReadonly", false, "mark corrupt volumes as read-only; persists across server restarts"),
             Flag.integer("maxParallelization", 10, "number of servers to scrub in parallel"),
             Flag.toggle("details", false, "print details of each corruption found"),
             CommandRun.FORMAT));
@@ -71,21 +73,24 @@ public final class VolumeScrubCommand implements ShellCommand {
         boolean json = run.wantsJson();
         long parallelServers = run.flags().integer("maxParallelization");
         if (parallelServers < 1 || parallelServers > MAX_CONCURRENT) {
-            throw new CommandException("-maxParallelization must be between 1 and " + MAX_CONCURRENT + ", got " + parallelServers);
+            throw new CommandException(
+                    "-maxParallelization must be between 1 and " + MAX_CONCURRENT + ", got " + parallelServers);
         }
         ScrubVolumeRequest request = ScrubVolumeRequest.newBuilder()
                 .setMode(mode(run.flags().text("mode")))
                 .setMarkBrokenVolumesReadonly(run.flags().isOn("markBrokenReadonly"))
                 .build();
         List<Long> ids = VolumeIdFlags.list(run.flags().text("volumeId"));
-        Map<ServerAddress, List<Long>> volumes =
-                Replicas.byServer(ClusterTopology.fetch(run.session().masters()), run.flags().text("node"), ids);
+        Map<ServerAddress, List<Long>> volumes = Replicas.byServer(
+                ClusterTopology.fetch(run.session().masters()), run.flags().text("node"), ids);
         boolean details = run.flags().isOn("details");
         List<ServerScrub> scrubs = new ArrayList<>();
-        try (ExecutorService threads = Executors.newFixedThreadPool((int) parallelServers, Thread.ofVirtual().factory());
+        try (ExecutorService threads = Executors.newFixedThreadPool(
+                        (int) parallelServers, Thread.ofVirtual().factory());
                 Progress progress = run.progress("scrubbing", "servers").withTotal(volumes.size(), 0)) {
             ExecutorCompletionService<ServerScrub> completed = new ExecutorCompletionService<>(threads);
-            volumes.forEach((server, serverVolumes) -> completed.submit(() -> scrub(run, server, serverVolumes, request)));
+            volumes.forEach(
+                    (server, serverVolumes) -> completed.submit(() -> scrub(run, server, serverVolumes, request)));
             try {
                 for (int i = 0; i < volumes.size(); i++) {
                     ServerScrub scrub = completed.take().get();
@@ -116,13 +121,15 @@ public final class VolumeScrubCommand implements ShellCommand {
         };
     }
 
-    private static ServerScrub scrub(CommandRun run, ServerAddress server, List<Long> volumes, ScrubVolumeRequest request) {
+    private static ServerScrub scrub(
+            CommandRun run, ServerAddress server, List<Long> volumes, ScrubVolumeRequest request) {
         if (!run.holdsLock()) return ServerScrub.failed(server, run.lockLost());
         ScrubVolumeRequest.Builder serverRequest = request.toBuilder();
         volumes.forEach(id -> serverRequest.addVolumeIds((int) (long) id));
         try {
-            ScrubVolumeResponse response = run.session().volumeServers().send(
-                    "scrub", server, TIMEOUT, stub -> stub.scrubVolume(serverRequest.build()));
+            ScrubVolumeResponse response = run.session()
+                    .volumeServers()
+                    .send("scrub", server, TIMEOUT, stub -> stub.scrubVolume(serverRequest.build()));
             return ServerScrub.of(server, response);
         } catch (ServerCallException failed) {
             return ServerScrub.failed(server, String.valueOf(failed.getMessage()));

@@ -15,9 +15,8 @@ import java.util.List;
 
 /** The {@code volume.unmount} command. */
 public final class VolumeUnmountCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "volume server, host:port"),
-            Flag.text("volumeId", "", "volume id")));
+    private static final FlagTable FLAGS = FlagTable.bare(
+            List.of(Flag.text("node", "", "volume server, host:port"), Flag.text("volumeId", "", "volume id")));
 
     @Override
     public String name() {
@@ -54,8 +53,15 @@ public final class VolumeUnmountCommand implements ShellCommand {
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
         // A server reports success even for a volume that it does not have.
         ClusterParts.replica(cluster, volume, run.required("node"));
-        run.session().volumeServers().send("unmounting volume " + volume.id(), server.address(), MasterRpc.LONG,
-                stub -> stub.volumeUnmount(VolumeUnmountRequest.newBuilder().setVolumeId(volume.id().bits()).build()));
+        run.session()
+                .volumeServers()
+                .send(
+                        "unmounting volume " + volume.id(),
+                        server.address(),
+                        MasterRpc.LONG,
+                        stub -> stub.volumeUnmount(VolumeUnmountRequest.newBuilder()
+                                .setVolumeId(volume.id().bits())
+                                .build()));
         run.out().println("unmounted volume " + volume.id() + " from " + server);
     }
 }

@@ -53,14 +53,17 @@ public final class VolumeVacuumCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         double threshold = run.flags().decimal("garbageThreshold");
-        if (!(threshold >= 0 && threshold <= 1)) throw new CommandException("-garbageThreshold must be between 0 and 1, got " + threshold);
+        if (!(threshold >= 0 && threshold <= 1))
+            throw new CommandException("-garbageThreshold must be between 0 and 1, got " + threshold);
         List<Long> ids = VolumeIdFlags.list(run.flags().text("volumeId"));
         String collection = run.flags().text("collection");
         MasterRpc masters = run.session().masters();
         requireExisting(ClusterTopology.fetch(masters), ids, collection);
-        VacuumVolumeRequest.Builder request =
-                VacuumVolumeRequest.newBuilder().setGarbageThreshold((float) threshold).setCollection(collection);
-        try (Progress progress = run.progress("vacuuming", ids.isEmpty() ? "" : "volumes").withTotal(ids.size(), 0)) {
+        VacuumVolumeRequest.Builder request = VacuumVolumeRequest.newBuilder()
+                .setGarbageThreshold((float) threshold)
+                .setCollection(collection);
+        try (Progress progress =
+                run.progress("vacuuming", ids.isEmpty() ? "" : "volumes").withTotal(ids.size(), 0)) {
             if (ids.isEmpty()) vacuum(masters, request.build());
             else vacuum(run, request, ids, progress);
         }
@@ -88,17 +91,22 @@ public final class VolumeVacuumCommand implements ShellCommand {
         masters.callLeader("vacuum", MasterRpc.LONG, stub -> stub.vacuumVolume(request));
     }
 
-    private static void requireExisting(ClusterTopology topology, List<Long> ids, String collection) throws CommandException {
+    private static void requireExisting(ClusterTopology topology, List<Long> ids, String collection)
+            throws CommandException {
         Set<Long> known = topology.volumes()
                 .filter(volume -> collection.isEmpty() || volume.collection().equals(collection))
                 .map(volume -> volume.id())
                 .collect(Collectors.toSet());
         List<Long> unknown = ids.stream().filter(id -> !known.contains(id)).toList();
         if (!unknown.isEmpty()) {
-            throw new CommandException("volume " + unknown.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " not found" + (collection.isEmpty() ? "" : " in collection " + collection) + "; run volume.list to see the available volumes");
+            throw new CommandException(
+                    "volume " + unknown.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " not found"
+                            + (collection.isEmpty() ? "" : " in collection " + collection)
+                            + "; run volume.list to see the available volumes");
         }
         if (!collection.isEmpty() && known.isEmpty()) {
-            throw new CommandException("collection " + collection + " has no volumes; run collection.list to see the available collections");
+            throw new CommandException("collection " + collection
+                    + " has no volumes; run collection.list to see the available collections");
         }
     }
 }

@@ -35,7 +35,8 @@ public final class VolumeVacuumSwitchCommand implements ShellCommand {
 
     @Override
     public String description() {
-        return "The setting lasts until it is changed again or the leader changes. It does not affect manual runs" + " of volume.vacuum.";
+        return "The setting lasts until it is changed again or the leader changes. It does not affect manual runs"
+                + " of volume.vacuum.";
     }
 
     @Override
@@ -53,9 +54,15 @@ public final class VolumeVacuumSwitchCommand implements ShellCommand {
         run.rejectArguments();
         MasterRpc masters = run.session().masters();
         if (enables) {
-            masters.callLeader("enabling vacuum", MasterRpc.SHORT, stub -> stub.enableVacuum(EnableVacuumRequest.getDefaultInstance()));
+            masters.callLeader(
+                    "enabling vacuum",
+                    MasterRpc.SHORT,
+                    stub -> stub.enableVacuum(EnableVacuumRequest.getDefaultInstance()));
         } else {
-            masters.callLeader("disabling vacuum", MasterRpc.SHORT, stub -> stub.disableVacuum(DisableVacuumRequest.getDefaultInstance()));
+            masters.callLeader(
+                    "disabling vacuum",
+                    MasterRpc.SHORT,
+                    stub -> stub.disableVacuum(DisableVacuumRequest.getDefaultInstance()));
         }
     }
 }

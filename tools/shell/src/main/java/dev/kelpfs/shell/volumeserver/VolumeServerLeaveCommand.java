@@ -49,15 +49,21 @@ public final class VolumeServerLeaveCommand implements ShellCommand {
         run.rejectArguments();
         ClusterView cluster = PlannedSteps.cluster(run);
         StorageServer server = ClusterParts.server(cluster, run.required("node"));
-        long volumes = cluster.volumes().stream().filter(volume -> volume.isOn(server)).count();
+        long volumes =
+                cluster.volumes().stream().filter(volume -> volume.isOn(server)).count();
         run.out().println(server + " has " + volumes + " volumes");
         if (!run.flags().isOn("apply") && !run.flags().isOn("force")) {
             run.out().println("dry run: no changes made; use -apply to deregister the server");
             return;
         }
         run.requireLock();
-        run.session().volumeServers().send("leave request", server.address(), MasterRpc.SHORT,
-                stub -> stub.volumeServerLeave(VolumeServerLeaveRequest.getDefaultInstance()));
+        run.session()
+                .volumeServers()
+                .send(
+                        "leave request",
+                        server.address(),
+                        MasterRpc.SHORT,
+                        stub -> stub.volumeServerLeave(VolumeServerLeaveRequest.getDefaultInstance()));
         run.out().println(server + " has left the cluster; stop it once its clients have drained");
     }
 }

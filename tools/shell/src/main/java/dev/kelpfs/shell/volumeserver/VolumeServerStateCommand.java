@@ -61,11 +61,18 @@ public final class VolumeServerStateCommand implements ShellCommand {
         if (run.flags().text("nodes").isEmpty()) servers.addAll(cluster.servers());
         VolumeServerRpc calls = run.session().volumeServers();
         for (StorageServer server : servers) {
-            VolumeServerState state = calls.send("state request", server.address(), MasterRpc.SHORT,
-                    stub -> stub.getState(GetStateRequest.getDefaultInstance())).getState();
+            VolumeServerState state = calls.send(
+                            "state request",
+                            server.address(),
+                            MasterRpc.SHORT,
+                            stub -> stub.getState(GetStateRequest.getDefaultInstance()))
+                    .getState();
             if (on || off) {
-                SetStateRequest change = SetStateRequest.newBuilder().setState(state.toBuilder().setMaintenance(on)).build();
-                state = calls.send("state change", server.address(), MasterRpc.SHORT, stub -> stub.setState(change)).getState();
+                SetStateRequest change = SetStateRequest.newBuilder()
+                        .setState(state.toBuilder().setMaintenance(on))
+                        .build();
+                state = calls.send("state change", server.address(), MasterRpc.SHORT, stub -> stub.setState(change))
+                        .getState();
             }
             run.out().println(server + " -> Maintenance mode: " + (state.getMaintenance() ? "yes" : "no"));
         }

@@ -14,6 +14,7 @@ class ResultJsonTest {
     void writesAllRecordComponents() {
         Row row = new Row(7, true, List.of("a", "\"b\""), Map.of(3, 0.5), Duration.ofSeconds(2));
         assertThat(ResultJson.of(List.of(row)))
-                .isEqualTo("[{\"volume\":7,\"isFull\":true,\"servers\":[\"a\",\"\\\"b\\\"\"],\"shares\":{\"3\":0.5},\"age\":\"PT2S\"}]");
+                .isEqualTo(
+                        "[{\"volume\":7,\"isFull\":true,\"servers\":[\"a\",\"\\\"b\\\"\"],\"shares\":{\"3\":0.5},\"age\":\"PT2S\"}]");
     }
 }

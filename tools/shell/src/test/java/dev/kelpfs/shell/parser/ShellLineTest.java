@@ -15,7 +15,8 @@ class ShellLineTest {
 
     @Test
     void splitsOnWhitespaceAndGroupsByQuotes() {
-        assertThat(ShellLine.words("volume.mark\t-name=\"a b\"  'c \"d'")).containsExactly("volume.mark", "-name=a b", "c \"d");
+        assertThat(ShellLine.words("volume.mark\t-name=\"a b\"  'c \"d'"))
+                .containsExactly("volume.mark", "-name=a b", "c \"d");
         assertThat(ShellLine.words("a\\ b \"c\\\"d\" 'e\\f'")).containsExactly("a b", "c\"d", "e\\f");
         assertThat(ShellLine.words("a \"\" '' b")).containsExactly("a", "b");
     }

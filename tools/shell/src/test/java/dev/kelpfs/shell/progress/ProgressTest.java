@@ -52,7 +52,9 @@ class ProgressTest {
 
     /** Returns the output, with {@code <} wherever the terminal line is cleared. */
     private String shown() {
-        return terminal.toString(StandardCharsets.UTF_8).replace("\r\u001b[K", "<").replaceAll("\u001b\\[\\?7[lh]", "");
+        return terminal.toString(StandardCharsets.UTF_8)
+                .replace("\r\u001b[K", "<")
+                .replaceAll("\u001b\\[\\?7[lh]", "");
     }
 
     private void work(int steps, Duration step, boolean asJson) {
@@ -68,9 +70,10 @@ class ProgressTest {
     void terminalShowsOneLineAndErasesIt() {
         onTerminal = true;
         work(3, Duration.ofSeconds(1), false);
-        assertThat(shown()).isEqualTo("<copying 7: 1.0 MiB of 4.0 MiB, 25 %, 1.0 MiB/s, 0:03 left"
-                + "<copying 7: 2.0 MiB of 4.0 MiB, 50 %, 1.0 MiB/s, 0:02 left"
-                + "<copying 7: 3.0 MiB of 4.0 MiB, 75 %, 1.0 MiB/s, 0:01 left<");
+        assertThat(shown())
+                .isEqualTo("<copying 7: 1.0 MiB of 4.0 MiB, 25 %, 1.0 MiB/s, 0:03 left"
+                        + "<copying 7: 2.0 MiB of 4.0 MiB, 50 %, 1.0 MiB/s, 0:02 left"
+                        + "<copying 7: 3.0 MiB of 4.0 MiB, 75 %, 1.0 MiB/s, 0:01 left<");
     }
 
     @Test
@@ -108,7 +111,9 @@ class ProgressTest {
             clock.started.countDown();
             clock.asleep.await();
         }
-        assertThat(shown()).isEqualTo("<encoding: 0 of 2 volumes, 0 %, 0:00 elapsed<encoding: 0 of 2 volumes, 0 %, 0:01" + " elapsed<encoding: 0 of 2 volumes, 0 %, 0:01 elapsed<");
+        assertThat(shown())
+                .isEqualTo("<encoding: 0 of 2 volumes, 0 %, 0:00 elapsed<encoding: 0 of 2 volumes, 0 %, 0:01"
+                        + " elapsed<encoding: 0 of 2 volumes, 0 %, 0:01 elapsed<");
     }
 
     @Test
@@ -125,8 +130,9 @@ class ProgressTest {
             progress.add(1, 0);
         }
         out.println("done");
-        assertThat(shown()).isEqualTo("begun\n<copying: 1 of 4 files, 25 %, 1/s, 0:03 left<one is there\n"
-                + "<copying: 2 of 4 files, 50 %, 1/s, 0:02 left<done\n");
+        assertThat(shown())
+                .isEqualTo("begun\n<copying: 1 of 4 files, 25 %, 1/s, 0:03 left<one is there\n"
+                        + "<copying: 2 of 4 files, 50 %, 1/s, 0:02 left<done\n");
     }
 
     @Test

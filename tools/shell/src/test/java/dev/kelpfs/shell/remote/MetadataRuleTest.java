@@ -19,12 +19,22 @@ class MetadataRuleTest {
         assertThat(MetadataRule.decide(OBJECT, Optional.of(file(100, "tag")))).isEqualTo(Action.SAME);
         assertThat(MetadataRule.decide(OBJECT, Optional.of(file(100, "older")))).isEqualTo(Action.UPDATE);
         assertThat(MetadataRule.decide(OBJECT, Optional.of(file(101, "older")))).isEqualTo(Action.KEEP);
-        assertThat(MetadataRule.decide(OBJECT, Optional.of(Entry.getDefaultInstance()))).as("a locally created file").isEqualTo(Action.KEEP);
-        assertThat(MetadataRule.decide(OBJECT, Optional.of(Entry.newBuilder().setIsDirectory(true).build()))).isEqualTo(Action.KEEP);
+        assertThat(MetadataRule.decide(OBJECT, Optional.of(Entry.getDefaultInstance())))
+                .as("a locally created file")
+                .isEqualTo(Action.KEEP);
+        assertThat(MetadataRule.decide(
+                        OBJECT,
+                        Optional.of(Entry.newBuilder().setIsDirectory(true).build())))
+                .isEqualTo(Action.KEEP);
     }
 
     private static Entry file(long modified, String tag) {
-        return Entry.newBuilder().setAttributes(FuseAttributes.newBuilder().setMtime(modified))
-                .setRemoteEntry(RemoteEntry.newBuilder().setRemoteMtime(100).setRemoteSize(5).setRemoteETag(tag)).build();
+        return Entry.newBuilder()
+                .setAttributes(FuseAttributes.newBuilder().setMtime(modified))
+                .setRemoteEntry(RemoteEntry.newBuilder()
+                        .setRemoteMtime(100)
+                        .setRemoteSize(5)
+                        .setRemoteETag(tag))
+                .build();
     }
 }

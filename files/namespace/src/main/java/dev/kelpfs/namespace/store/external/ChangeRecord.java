@@ -49,6 +49,7 @@ final class ChangeRecord {
     private final String directory;
     /** Whether the database may contain a record. */
     private boolean mayExist = true;
+
     private int records;
 
     ChangeRecord(FilerStore database) {
@@ -101,7 +102,8 @@ final class ChangeRecord {
         byte[] first = in.readAllBytes();
         for (String parts : PARTS) {
             byte[] content = content(first, parts, length);
-            if (content.length == length && checksum(content) == checksum) return Optional.of(new Recorded(time, decode(content)));
+            if (content.length == length && checksum(content) == checksum)
+                return Optional.of(new Recorded(time, decode(content)));
         }
         return Optional.empty();
     }
@@ -179,13 +181,17 @@ final class ChangeRecord {
         List<RowChange> changes = new ArrayList<>();
         while (in.available() > 0) {
             int kind = in.readByte();
-            changes.add(switch (kind) {
-                case PUT -> new RowChange.Put(text(in), text(in), bytes(in), in.readInt());
-                case DELETE -> new RowChange.Delete(text(in), text(in));
-                case CLEAR -> new RowChange.Clear(text(in));
-                case PUT_VALUE -> new RowChange.PutValue(bytes(in), bytes(in));
-                default -> throw new IOException("the write-ahead record contains a step of kind " + kind + ", which this release does not support; start the filer release that wrote it once more");
-            });
+            changes.add(
+                    switch (kind) {
+                        case PUT -> new RowChange.Put(text(in), text(in), bytes(in), in.readInt());
+                        case DELETE -> new RowChange.Delete(text(in), text(in));
+                        case CLEAR -> new RowChange.Clear(text(in));
+                        case PUT_VALUE -> new RowChange.PutValue(bytes(in), bytes(in));
+                        default ->
+                            throw new IOException(
+                                    "the write-ahead record contains a step of kind " + kind
+                                            + ", which this release does not support; start the filer release that wrote it once more");
+                    });
         }
         return changes;
     }

@@ -1,9 +1,9 @@
 package dev.kelpfs.namespace.store.external;
 
+import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
 import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.wire.filer.Entry;

@@ -41,8 +41,11 @@ public record DatabaseChoice(StoreSettings settings, ClassLoader drivers, Map<En
         } catch (ConfigurationException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
         } catch (ServiceConfigurationError | LinkageError broken) {
-            throw new IOException("cannot load the jars in " + drivers.getName() + " for [" + settings.type() + "]: " + broken, broken);
+            throw new IOException(
+                    "cannot load the jars in " + drivers.getName() + " for [" + settings.type() + "]: " + broken,
+                    broken);
         }
-        throw new IOException("no jar in " + drivers.getName() + " provides a store for [" + settings.type() + "]" + (settings.type().startsWith(PLUGIN) ? "" : "; " + DriverLibraries.REMEDY));
+        throw new IOException("no jar in " + drivers.getName() + " provides a store for [" + settings.type() + "]"
+                + (settings.type().startsWith(PLUGIN) ? "" : "; " + DriverLibraries.REMEDY));
     }
 }

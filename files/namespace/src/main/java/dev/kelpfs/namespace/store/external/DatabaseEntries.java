@@ -4,11 +4,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameOrder;
-import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.Row;
 import dev.kelpfs.filerstore.RowName;
+import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.HashMap;
@@ -25,6 +25,7 @@ final class DatabaseEntries implements EntryReader {
     private static final int FIRST_PAGE = 16;
     /** Limited because the entry sizes are not known yet. */
     private static final int MAX_FIRST_PAGE = 256;
+
     private static final int MAX_PAGE = 1024;
     private static final int GROWTH_FACTOR = 4;
     /** Target page size. A page is shrunk if the preceding rows suggest that it would exceed this. */
@@ -44,13 +45,16 @@ final class DatabaseEntries implements EntryReader {
 
     @Override
     public Map<EntryPath, Optional<Entry>> readAhead(List<EntryPath> paths) throws IOException {
-        List<RowName> rows = paths.stream().map(path -> new RowName(path.parent().toString(), path.name())).toList();
+        List<RowName> rows = paths.stream()
+                .map(path -> new RowName(path.parent().toString(), path.name()))
+                .toList();
         List<Optional<byte[]>> values = database.findAll(rows);
         Map<EntryPath, Optional<Entry>> entries = new HashMap<>();
         for (int i = 0; i < paths.size(); i++) {
             EntryPath path = paths.get(i);
             Optional<byte[]> value = values.get(i);
-            entries.put(path, value.isEmpty() ? Optional.empty() : Optional.of(RowValue.decode(path.name(), value.get())));
+            entries.put(
+                    path, value.isEmpty() ? Optional.empty() : Optional.of(RowValue.decode(path.name(), value.get())));
         }
         return entries;
     }
@@ -66,7 +70,8 @@ final class DatabaseEntries implements EntryReader {
             List<Row> page = database.list(directory.toString(), from, inclusive, limit);
             long bytes = 0;
             for (Row row : page) {
-                if (!row.name().startsWith(names.prefix()) || !visitor.test(RowValue.decode(row.name(), row.value()))) return;
+                if (!row.name().startsWith(names.prefix()) || !visitor.test(RowValue.decode(row.name(), row.value())))
+                    return;
                 bytes += row.value().length;
             }
             if (page.size() < limit) return;

@@ -19,7 +19,9 @@ public final class DatabaseInUseException extends IOException {
      * @param database the database type and address
      */
     DatabaseInUseException(String database, Optional<ServerAddress> owner) {
-        super("another filer is using the metadata store in " + database + ". Only one filer can use a database at a time; stop the other filer, or configure a separate" + " database for this one");
+        super("another filer is using the metadata store in " + database
+                + ". Only one filer can use a database at a time; stop the other filer, or configure a separate"
+                + " database for this one");
         this.owner = owner;
     }
 

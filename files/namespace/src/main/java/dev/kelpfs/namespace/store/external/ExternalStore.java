@@ -2,18 +2,18 @@ package dev.kelpfs.namespace.store.external;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
+import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filerstore.FilerStore;
+import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.Journal;
 import dev.kelpfs.namespace.store.JournalRecord;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.store.PendingEntries;
 import dev.kelpfs.namespace.store.StoreChange;
-import dev.kelpfs.entry.EntryMode;
-import dev.kelpfs.filerstore.FilerStore;
-import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,8 +81,12 @@ public final class ExternalStore implements EntryStore {
 
     private void completeAfterCrash(ChangeRecord.Recorded last) throws IOException {
         if (SeaweedEvents.existAfter(last.time(), database)) {
-            LOG.warn("a SeaweedFS filer has used {} since this filer stopped at {};" + " not replaying its last change ({} rows)",
-                    database, last.time(), last.changes().size());
+            LOG.warn(
+                    "a SeaweedFS filer has used {} since this filer stopped at {};"
+                            + " not replaying its last change ({} rows)",
+                    database,
+                    last.time(),
+                    last.changes().size());
         } else {
             database.write(last.changes());
         }
@@ -93,7 +97,8 @@ public final class ExternalStore implements EntryStore {
      *
      * @throws IOException if the database is unusable or in use by another filer; the message identifies it
      */
-    public static ExternalStore open(DatabaseChoice choice, InstantSource clock, Ticker ticker, RandomGenerator random) throws IOException {
+    public static ExternalStore open(DatabaseChoice choice, InstantSource clock, Ticker ticker, RandomGenerator random)
+            throws IOException {
         return open(choice, clock, new StoreOwner(ticker, random));
     }
 
@@ -247,7 +252,8 @@ public final class ExternalStore implements EntryStore {
      *
      * @param afterwards receives actions to run as soon as the change is recorded
      */
-    private void add(StoreChange change, RowChanges rows, PendingEntries pending, List<Runnable> afterwards) throws IOException {
+    private void add(StoreChange change, RowChanges rows, PendingEntries pending, List<Runnable> afterwards)
+            throws IOException {
         switch (change) {
             case StoreChange.Put(EntryPath path, Entry entry) -> {
                 stored.await(path);
@@ -286,7 +292,8 @@ public final class ExternalStore implements EntryStore {
      * Moves an entry. Rows are keyed by path, so every entry below a renamed directory must be rewritten: together with
      * the directory if there are few, otherwise in the background.
      */
-    private Optional<Runnable> move(EntryPath from, EntryPath to, RowChanges rows, PendingEntries pending) throws IOException {
+    private Optional<Runnable> move(EntryPath from, EntryPath to, RowChanges rows, PendingEntries pending)
+            throws IOException {
         Optional<Entry> entry = entries.find(from);
         if (entry.isPresent()) put(to, entry.get(), rows, pending);
         delete(from, rows, pending);

@@ -1,11 +1,11 @@
 package dev.kelpfs.namespace.store.external;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.kelpfs.filerstore.FilerStore;
+import dev.kelpfs.filerstore.Row;
 import dev.kelpfs.namespace.store.Journal;
 import dev.kelpfs.namespace.store.JournalRecord;
 import dev.kelpfs.namespace.store.StoreChange;
-import dev.kelpfs.filerstore.FilerStore;
-import dev.kelpfs.filerstore.Row;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -48,6 +48,7 @@ final class JournalRows {
     private final Map<Journal, Long> appended = new ConcurrentHashMap<>();
     /** The minute most recently written to the minute index; the next field holds those being written. */
     private final Map<Journal, Long> listed = new ConcurrentHashMap<>();
+
     private final Map<Journal, Long> listing = new ConcurrentHashMap<>();
     /** Minutes found to have no records, which are removed with the next change. */
     private final Set<Minute> empty = ConcurrentHashMap.newKeySet();
@@ -85,7 +86,9 @@ final class JournalRows {
             List<Row> page = database.list(minute.directory(), from, false, PAGE_SIZE);
             for (Row row : page) {
                 long number = HexFormat.fromHexDigitsToLong(row.name());
-                if (number > last || !visitor.test(new JournalRecord(number, UnsafeByteOperations.unsafeWrap(row.value())))) return false;
+                if (number > last
+                        || !visitor.test(new JournalRecord(number, UnsafeByteOperations.unsafeWrap(row.value()))))
+                    return false;
             }
             isEmpty &= page.isEmpty();
             if (page.size() < PAGE_SIZE) break;
@@ -102,7 +105,8 @@ final class JournalRows {
             OptionalLong minute = last(directory(journal), 0, before - 1);
             if (minute.isEmpty()) return 0;
             long first = minute.getAsLong() * MINUTE;
-            OptionalLong number = last(new Minute(journal, minute.getAsLong()).directory(), first, first + (MINUTE - 1));
+            OptionalLong number =
+                    last(new Minute(journal, minute.getAsLong()).directory(), first, first + (MINUTE - 1));
             if (number.isPresent()) return number.getAsLong();
             before = minute.getAsLong();
         }
@@ -150,13 +154,18 @@ final class JournalRows {
             changes.put(directory(record.journal()), HEX.toHexDigits(minute.minute), EMPTY, 0);
             listing.put(record.journal(), minute.minute);
         }
-        changes.put(minute.directory(), HEX.toHexDigits(record.number()), record.bytes().toByteArray(), 0);
+        changes.put(
+                minute.directory(),
+                HEX.toHexDigits(record.number()),
+                record.bytes().toByteArray(),
+                0);
         appended.merge(record.journal(), record.number(), Math::max);
     }
 
     void remove(StoreChange.Remove range, RowChanges changes) throws IOException {
         if (range.first() == range.last()) {
-            changes.delete(new Minute(range.journal(), range.first() / MINUTE).directory(), HEX.toHexDigits(range.first()));
+            changes.delete(
+                    new Minute(range.journal(), range.first() / MINUTE).directory(), HEX.toHexDigits(range.first()));
             return;
         }
         String from = HEX.toHexDigits(range.first() / MINUTE);

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.Row;
 import dev.kelpfs.filerstore.RowChange;
+import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Duration;
@@ -83,7 +83,8 @@ final class LargeMoves implements EntryReader, AutoCloseable {
      */
     String record(EntryPath from, EntryPath to, RowChanges changes) throws IOException {
         if (moves.size() >= MAX_MOVES) {
-            throw new IOException("the contents of " + MAX_MOVES + " renamed directories are still being moved; try again later");
+            throw new IOException(
+                    "the contents of " + MAX_MOVES + " renamed directories are still being moved; try again later");
         }
         String name = "%08d".formatted(++lastRowNumber);
         changes.put(DIRECTORY, name, (from + "\0" + to).getBytes(UTF_8), 0);
@@ -125,7 +126,11 @@ final class LargeMoves implements EntryReader, AutoCloseable {
                 return;
             } catch (IOException failed) {
                 if (Thread.currentThread().isInterrupted()) throw new InterruptedException();
-                LOG.warn("failed to move the contents of {} (renamed to {}); retrying: {}", from, to, failed.getMessage());
+                LOG.warn(
+                        "failed to move the contents of {} (renamed to {}); retrying: {}",
+                        from,
+                        to,
+                        failed.getMessage());
                 ticker.sleep(RETRY_INTERVAL);
             }
         }
@@ -149,7 +154,8 @@ final class LargeMoves implements EntryReader, AutoCloseable {
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
-            throw new IOException("the contents of renamed directory " + move.to + " are still being moved; try again later");
+            throw new IOException(
+                    "the contents of renamed directory " + move.to + " are still being moved; try again later");
         }
     }
 

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.namespace.store.EntryStore;
-import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.namespace.store.EntryStore;
+import dev.kelpfs.namespace.store.StoreChange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -60,7 +60,8 @@ public final class LevelDbMetadata implements AutoCloseable {
                 if (EntryMode.isDirectory(entry)) directories.push(path);
                 copied[0]++;
                 try {
-                    if (!entry.getHardLinkId().isEmpty()) addValue(entry.getHardLinkId().toByteArray(), changes);
+                    if (!entry.getHardLinkId().isEmpty())
+                        addValue(entry.getHardLinkId().toByteArray(), changes);
                     if (changes.size() >= BATCH_SIZE) write(changes, store);
                 } catch (IOException failed) {
                     failure[0] = failed;
@@ -84,8 +85,9 @@ public final class LevelDbMetadata implements AutoCloseable {
     }
 
     private void addValue(byte[] key, List<StoreChange> changes) throws IOException {
-        rows.value(key).ifPresent(value -> changes.add(
-                new StoreChange.PutValue(ByteString.copyFrom(key), ByteString.copyFrom(value))));
+        rows.value(key)
+                .ifPresent(value ->
+                        changes.add(new StoreChange.PutValue(ByteString.copyFrom(key), ByteString.copyFrom(value))));
     }
 
     private static void write(List<StoreChange> changes, EntryStore store) throws IOException {

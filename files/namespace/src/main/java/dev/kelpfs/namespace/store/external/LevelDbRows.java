@@ -3,10 +3,10 @@ package dev.kelpfs.namespace.store.external;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.namespace.store.leveldb.LevelDb;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.Row;
 import dev.kelpfs.filerstore.RowChange;
+import dev.kelpfs.namespace.store.leveldb.LevelDb;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,6 +47,7 @@ final class LevelDbRows implements FilerStore {
     private static final int BATCH_SIZE = 1000;
     /** Used in place of a database number to mark directories that have been read. */
     private static final int READ = -1;
+
     private static final int PREFIX_BYTES = Integer.BYTES + 16;
 
     private final Path directory;
@@ -86,19 +87,23 @@ final class LevelDbRows implements FilerStore {
     }
 
     private static List<String> parts(Path directory, Disk disk) throws IOException {
-        List<String> found = disk.list(directory).stream().filter(part -> LevelDb.isIn(directory.resolve(part), disk)).toList();
+        List<String> found = disk.list(directory).stream()
+                .filter(part -> LevelDb.isIn(directory.resolve(part), disk))
+                .toList();
         if (found.contains(MAIN)) return found;
         List<String> numbered = new ArrayList<>();
         for (int i = 0; i < PARTS; i++) numbered.add("%02d".formatted(i));
         if (found.containsAll(numbered)) return numbered;
-        throw new IOException(directory + " is not a SeaweedFS filer store: it has neither databases 00 to 07 nor " + MAIN + ". By default, the store is in a directory named filerldb2");
+        throw new IOException(directory + " is not a SeaweedFS filer store: it has neither databases 00 to 07 nor "
+                + MAIN + ". By default, the store is in a directory named filerldb2");
     }
 
     private void copy(String part, Disk disk, Runnable progress) throws IOException {
         boolean isBucket = !part.equals(MAIN) && disk.exists(directory.resolve(MAIN));
         if (isBucket) buckets.put(part, buckets.size() + 1);
         int number = buckets.getOrDefault(part, 0);
-        try (WriteOptions fast = new WriteOptions().setDisableWAL(true); WriteBatch batch = new WriteBatch()) {
+        try (WriteOptions fast = new WriteOptions().setDisableWAL(true);
+                WriteBatch batch = new WriteBatch()) {
             LevelDb.read(directory.resolve(part), disk, new LevelDb.Target() {
                 @Override
                 public void put(byte[] key, byte[] value) throws IOException {
@@ -133,14 +138,18 @@ final class LevelDbRows implements FilerStore {
     }
 
     private static byte[] numbered(int number, byte[] key) {
-        return ByteBuffer.allocate(Integer.BYTES + key.length).putInt(number).put(key).array();
+        return ByteBuffer.allocate(Integer.BYTES + key.length)
+                .putInt(number)
+                .put(key)
+                .array();
     }
 
     /** Returns the key prefix of a directory's rows. */
     private byte[] prefix(String path) {
         if (path.startsWith(BUCKETS)) {
             int end = path.indexOf('/', BUCKETS.length());
-            Integer bucket = buckets.get(end < 0 ? path.substring(BUCKETS.length()) : path.substring(BUCKETS.length(), end));
+            Integer bucket =
+                    buckets.get(end < 0 ? path.substring(BUCKETS.length()) : path.substring(BUCKETS.length(), end));
             if (bucket != null) return numbered(bucket, hash(end < 0 ? "/" : path.substring(end)));
         }
         return numbered(0, hash(path));
@@ -148,7 +157,10 @@ final class LevelDbRows implements FilerStore {
 
     private static byte[] key(byte[] prefix, String name) {
         byte[] text = name.getBytes(UTF_8);
-        return ByteBuffer.allocate(prefix.length + text.length).put(prefix).put(text).array();
+        return ByteBuffer.allocate(prefix.length + text.length)
+                .put(prefix)
+                .put(text)
+                .array();
     }
 
     private static byte[] hash(String path) {
@@ -185,7 +197,8 @@ final class LevelDbRows implements FilerStore {
         try (RocksIterator found = rows.newIterator()) {
             for (found.seek(first); found.isValid() && page.size() < limit; found.next()) {
                 byte[] key = found.key();
-                if (key.length < prefix.length || !Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length)) return page;
+                if (key.length < prefix.length || !Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length))
+                    return page;
                 if (!inclusive && Arrays.equals(key, first)) continue;
                 page.add(new Row(new String(key, prefix.length, key.length - prefix.length, UTF_8), found.value()));
             }
@@ -211,7 +224,9 @@ final class LevelDbRows implements FilerStore {
         byte[] prefix = {};
         boolean isRead = false;
         try (RocksIterator found = rows.newIterator()) {
-            for (found.seekToFirst(); found.isValid() && ByteBuffer.wrap(found.key()).getInt() != READ; found.next()) {
+            for (found.seekToFirst();
+                    found.isValid() && ByteBuffer.wrap(found.key()).getInt() != READ;
+                    found.next()) {
                 byte[] key = found.key();
                 if (key.length <= PREFIX_BYTES) continue;
                 if (!Arrays.equals(key, 0, PREFIX_BYTES, prefix, 0, prefix.length)) {
@@ -234,7 +249,8 @@ final class LevelDbRows implements FilerStore {
     private static boolean isEntry(byte[] key, byte[] value) {
         try {
             Entry entry = RowValue.decode("", value);
-            return entry.getAttributes().getFileMode() != 0 && !Arrays.equals(entry.getHardLinkId().toByteArray(), key);
+            return entry.getAttributes().getFileMode() != 0
+                    && !Arrays.equals(entry.getHardLinkId().toByteArray(), key);
         } catch (IOException otherValue) {
             return false;
         }

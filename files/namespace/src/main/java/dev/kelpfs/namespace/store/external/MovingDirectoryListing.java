@@ -34,8 +34,10 @@ final class MovingDirectoryListing {
             atOldPath.forEach(entry -> both.put(entry.getName(), entry));
             atNewPath.forEach(entry -> both.putIfAbsent(entry.getName(), entry));
             // Either path may have more names past the end of a full page.
-            if (atOldPath.size() == PAGE_SIZE) both.tailMap(atOldPath.getLast().getName(), false).clear();
-            if (atNewPath.size() == PAGE_SIZE) both.tailMap(atNewPath.getLast().getName(), false).clear();
+            if (atOldPath.size() == PAGE_SIZE)
+                both.tailMap(atOldPath.getLast().getName(), false).clear();
+            if (atNewPath.size() == PAGE_SIZE)
+                both.tailMap(atNewPath.getLast().getName(), false).clear();
             for (Entry entry : both.values()) {
                 if (!visitor.test(entry)) return;
             }

@@ -45,14 +45,19 @@ final class OwnedDatabase implements FilerStore {
     /** Time of the last heartbeat. */
     @GuardedBy("this")
     private long lastHeartbeatNanos;
+
     private volatile boolean isFenced;
 
     private OwnedDatabase(FilerStore database, StoreOwner self) {
         this.database = database;
         this.self = self;
         this.id = HexFormat.of().toHexDigits(self.random().nextLong());
-        this.task = new PeriodicTask("metadata store ownership heartbeat", Thread.ofVirtual().name("kelp-filer-owner").factory(),
-                self.ticker(), HEARTBEAT_INTERVAL, this::checkUnlessFenced);
+        this.task = new PeriodicTask(
+                "metadata store ownership heartbeat",
+                Thread.ofVirtual().name("kelp-filer-owner").factory(),
+                self.ticker(),
+                HEARTBEAT_INTERVAL,
+                this::checkUnlessFenced);
     }
 
     /**
@@ -63,7 +68,9 @@ final class OwnedDatabase implements FilerStore {
     static OwnedDatabase acquire(FilerStore database, StoreOwner self) throws IOException {
         Optional<byte[]> owner = database.find(DIRECTORY, NAME);
         for (int i = 0; owner.isPresent() && i < MAX_MISSED_HEARTBEATS; i++) {
-            if (i == 1) LOG.info("waiting {} s to check whether another filer is using {}", MAX_MISSED_HEARTBEATS - 1, database);
+            if (i == 1)
+                LOG.info(
+                        "waiting {} s to check whether another filer is using {}", MAX_MISSED_HEARTBEATS - 1, database);
             pause(self.ticker());
             Optional<byte[]> now = database.find(DIRECTORY, NAME);
             if (now.isPresent() && !Arrays.equals(now.get(), owner.get())) {
@@ -125,7 +132,8 @@ final class OwnedDatabase implements FilerStore {
 
     private synchronized void heartbeat() throws IOException {
         heartbeats++;
-        String value = id + " " + heartbeats + self.address().map(address -> " " + address).orElse("");
+        String value = id + " " + heartbeats
+                + self.address().map(address -> " " + address).orElse("");
         database.write(List.of(new RowChange.Put(DIRECTORY, NAME, value.getBytes(US_ASCII), 0)));
         lastHeartbeatNanos = self.ticker().nanos();
     }
@@ -134,7 +142,9 @@ final class OwnedDatabase implements FilerStore {
     public synchronized void write(List<RowChange> changes) throws IOException {
         // This process may have been paused long enough for another one to take over.
         if (!isFenced && self.ticker().since(lastHeartbeatNanos).compareTo(OWNERSHIP_RECHECK_AGE) >= 0) check();
-        if (isFenced) throw new IOException("fenced: another filer now owns the metadata store " + database + "; stop one of the two");
+        if (isFenced)
+            throw new IOException(
+                    "fenced: another filer now owns the metadata store " + database + "; stop one of the two");
         database.write(changes);
     }
 

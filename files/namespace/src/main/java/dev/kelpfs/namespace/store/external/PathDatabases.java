@@ -87,17 +87,22 @@ final class PathDatabases implements FilerStore {
         }
         Map<FilerStore, List<RowChange>> byDatabase = new LinkedHashMap<>();
         for (RowChange change : changes) add(change, byDatabase);
-        for (Map.Entry<FilerStore, List<RowChange>> each : byDatabase.entrySet()) each.getKey().write(each.getValue());
+        for (Map.Entry<FilerStore, List<RowChange>> each : byDatabase.entrySet())
+            each.getKey().write(each.getValue());
     }
 
     private void add(RowChange change, Map<FilerStore, List<RowChange>> byDatabase) {
         Place place = place(change);
-        byDatabase.computeIfAbsent(place.database, first -> new ArrayList<>()).add(switch (change) {
-            case RowChange.Put put -> new RowChange.Put(place.directory, put.name(), put.value(), put.secondsToLive());
-            case RowChange.Delete delete -> new RowChange.Delete(place.directory, delete.name());
-            case RowChange.Clear _ -> new RowChange.Clear(place.directory);
-            case RowChange.PutValue value -> value;
-        });
+        byDatabase
+                .computeIfAbsent(place.database, first -> new ArrayList<>())
+                .add(
+                        switch (change) {
+                            case RowChange.Put put ->
+                                new RowChange.Put(place.directory, put.name(), put.value(), put.secondsToLive());
+                            case RowChange.Delete delete -> new RowChange.Delete(place.directory, delete.name());
+                            case RowChange.Clear _ -> new RowChange.Clear(place.directory);
+                            case RowChange.PutValue value -> value;
+                        });
     }
 
     private Place place(RowChange change) {
@@ -120,7 +125,9 @@ final class PathDatabases implements FilerStore {
     /** Groups changes by database, keyed by its directory. The main database's key is the empty string. */
     Map<String, List<RowChange>> byLocation(List<RowChange> changes) {
         Map<String, List<RowChange>> parts = new TreeMap<>();
-        for (RowChange change : changes) parts.computeIfAbsent(place(change).location, first -> new ArrayList<>()).add(change);
+        for (RowChange change : changes)
+            parts.computeIfAbsent(place(change).location, first -> new ArrayList<>())
+                    .add(change);
         return parts;
     }
 
@@ -181,7 +188,10 @@ final class PathDatabases implements FilerStore {
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(main.toString());
-        others.forEach((location, database) -> text.append(", and paths below ").append(location).append(" in ").append(database));
+        others.forEach((location, database) -> text.append(", and paths below ")
+                .append(location)
+                .append(" in ")
+                .append(database));
         return text.toString();
     }
 }

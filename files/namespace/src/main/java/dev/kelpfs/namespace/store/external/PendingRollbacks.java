@@ -2,9 +2,9 @@ package dev.kelpfs.namespace.store.external;
 
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.namespace.store.PendingEntries;
-import dev.kelpfs.filerstore.RowChange;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +29,7 @@ final class PendingRollbacks {
      * each time.
      */
     private static final Duration SLOW_FAILURE_THRESHOLD = Duration.ofSeconds(1);
+
     private static final Duration FAIL_FAST_PERIOD = Duration.ofSeconds(5);
 
     private final PathDatabases database;
@@ -36,6 +37,7 @@ final class PendingRollbacks {
     private final Map<String, ChangeRecord> records = new TreeMap<>();
     /** The rows to restore, by location. */
     private final Map<String, List<RowChange>> before = new TreeMap<>();
+
     private final Map<String, Failure> failures = new TreeMap<>();
 
     private record Failure(long nanos, IOException reason) {}
@@ -63,7 +65,9 @@ final class PendingRollbacks {
         for (List<RowChange> rows : before.values()) {
             for (RowChange row : rows) {
                 if (row instanceof RowChange.Put put) {
-                    entries.set(EntryPath.of(put.directory(), put.name()), Optional.of(RowValue.decode(put.name(), put.value())));
+                    entries.set(
+                            EntryPath.of(put.directory(), put.name()),
+                            Optional.of(RowValue.decode(put.name(), put.value())));
                 } else if (row instanceof RowChange.Delete delete) {
                     entries.set(EntryPath.of(delete.directory(), delete.name()), Optional.empty());
                 }
@@ -89,7 +93,8 @@ final class PendingRollbacks {
     private void restore(Set<String> locations) throws IOException {
         for (String location : locations) {
             Failure last = failures.get(location);
-            if (last != null && ticker.since(last.nanos).compareTo(FAIL_FAST_PERIOD) < 0) throw new IOException(last.reason.getMessage(), last.reason);
+            if (last != null && ticker.since(last.nanos).compareTo(FAIL_FAST_PERIOD) < 0)
+                throw new IOException(last.reason.getMessage(), last.reason);
             List<RowChange> rows = before.get(location);
             if (rows == null) continue;
             // Most of these rows were never written. A full database would reject rewriting them, and could then never
@@ -104,8 +109,12 @@ final class PendingRollbacks {
 
     private boolean isChanged(RowChange row) throws IOException {
         return switch (row) {
-            case RowChange.Put put -> database.find(put.directory(), put.name()).filter(now -> Arrays.equals(now, put.value())).isEmpty();
-            case RowChange.Delete delete -> database.find(delete.directory(), delete.name()).isPresent();
+            case RowChange.Put put ->
+                database.find(put.directory(), put.name())
+                        .filter(now -> Arrays.equals(now, put.value()))
+                        .isEmpty();
+            case RowChange.Delete delete ->
+                database.find(delete.directory(), delete.name()).isPresent();
             case RowChange.Clear _, RowChange.PutValue _ -> true;
         };
     }
@@ -120,7 +129,8 @@ final class PendingRollbacks {
 
     /** Reads the rows that a change would replace. */
     PreflightRows read(List<RowChange> changes, EntryReader entries, Instant now) throws IOException {
-        return trackingFailures(database.byLocation(changes).keySet(), () -> PreflightRows.of(changes, database, entries, now));
+        return trackingFailures(
+                database.byLocation(changes).keySet(), () -> PreflightRows.of(changes, database, entries, now));
     }
 
     /** Writes rows, in one batch per database. */
@@ -144,7 +154,8 @@ final class PendingRollbacks {
             return call.run();
         } catch (IOException failed) {
             if (ticker.since(begin).compareTo(SLOW_FAILURE_THRESHOLD) >= 0) {
-                for (String location : locations) if (!location.isEmpty()) failures.put(location, new Failure(ticker.nanos(), failed));
+                for (String location : locations)
+                    if (!location.isEmpty()) failures.put(location, new Failure(ticker.nanos(), failed));
             }
             throw failed;
         }

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
+import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.namespace.store.PendingEntries;
-import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Instant;
@@ -27,14 +27,18 @@ import java.util.Optional;
 record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader entries) {
     /** Every database accepts values up to this size. */
     private static final int MAX_SAFE_VALUE_BYTES = 64 << 10;
+
     private static final int MAX_SAFE_KEY_BYTES = 255;
     private static final int MAX_SAFE_DIRECTORY_BYTES = 1024;
     private static final String SAFE_PUNCTUATION = "-_.=+@,~/ :;()[]{}#!&";
     private static final byte[] EMPTY = {};
 
     /** Reads the rows that a change's preflight rows would replace. */
-    static PreflightRows of(List<RowChange> changes, PathDatabases database, EntryReader stored, Instant now) throws IOException {
-        List<RowChange> rows = changes.stream().filter(change -> isUnusual(change) || database.isPathSpecific(change)).toList();
+    static PreflightRows of(List<RowChange> changes, PathDatabases database, EntryReader stored, Instant now)
+            throws IOException {
+        List<RowChange> rows = changes.stream()
+                .filter(change -> isUnusual(change) || database.isPathSpecific(change))
+                .toList();
         List<RowChange> before = new ArrayList<>();
         PendingEntries entries = new PendingEntries(stored);
         for (RowChange row : rows) {
@@ -48,13 +52,16 @@ record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader e
                 }
                 case RowChange.Delete(String directory, String name) ->
                     before.add(before(directory, name, database.find(directory, name), entries, now));
-                case RowChange.Clear _ -> throw new IllegalStateException("clear is only used on the main database, which always accepts it: " + row);
+                case RowChange.Clear _ ->
+                    throw new IllegalStateException(
+                            "clear is only used on the main database, which always accepts it: " + row);
             }
         }
         return new PreflightRows(rows, before, entries);
     }
 
-    private static RowChange before(String directory, String name, Optional<byte[]> value, PendingEntries entries, Instant now)
+    private static RowChange before(
+            String directory, String name, Optional<byte[]> value, PendingEntries entries, Instant now)
             throws IOException {
         Optional<Entry> entry = Optional.empty();
         boolean isEntry = directory.startsWith("/");
@@ -67,9 +74,12 @@ record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader e
 
     private static boolean isUnusual(RowChange change) {
         return switch (change) {
-            case RowChange.Put put -> put.value().length > MAX_SAFE_VALUE_BYTES
-                    || isUnusual(put.name(), MAX_SAFE_KEY_BYTES) || isUnusual(put.directory(), MAX_SAFE_DIRECTORY_BYTES);
-            case RowChange.PutValue put -> put.value().length > MAX_SAFE_VALUE_BYTES || put.key().length > MAX_SAFE_KEY_BYTES;
+            case RowChange.Put put ->
+                put.value().length > MAX_SAFE_VALUE_BYTES
+                        || isUnusual(put.name(), MAX_SAFE_KEY_BYTES)
+                        || isUnusual(put.directory(), MAX_SAFE_DIRECTORY_BYTES);
+            case RowChange.PutValue put ->
+                put.value().length > MAX_SAFE_VALUE_BYTES || put.key().length > MAX_SAFE_KEY_BYTES;
             case RowChange.Delete _, RowChange.Clear _ -> false;
         };
     }
@@ -79,7 +89,9 @@ record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader e
      * characters such as quotes and asterisks specially.
      */
     private static boolean isUnusual(String text, int maxBytes) {
-        return text.getBytes(UTF_8).length > maxBytes || text.startsWith(" ") || text.endsWith(" ")
+        return text.getBytes(UTF_8).length > maxBytes
+                || text.startsWith(" ")
+                || text.endsWith(" ")
                 || !text.chars().allMatch(PreflightRows::isSafe);
     }
 

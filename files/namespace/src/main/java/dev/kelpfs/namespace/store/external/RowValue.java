@@ -15,6 +15,7 @@ import java.util.zip.GZIPOutputStream;
 final class RowValue {
     /** Entries with more chunks than this are compressed if that saves at least 10%. */
     private static final int MAX_UNCOMPRESSED_CHUNKS = 50;
+
     private static final int GZIP_1 = 0x1f;
     private static final int GZIP_2 = 0x8b;
 
@@ -37,7 +38,8 @@ final class RowValue {
      */
     static Entry decode(String name, byte[] value) throws IOException {
         // No serialized entry starts with the gzip magic, since 0x1f is not a valid first field tag.
-        if (value.length < 2 || (value[0] & 0xff) != GZIP_1 || (value[1] & 0xff) != GZIP_2) return EntryCodec.decode(name, value);
+        if (value.length < 2 || (value[0] & 0xff) != GZIP_1 || (value[1] & 0xff) != GZIP_2)
+            return EntryCodec.decode(name, value);
         try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(value))) {
             return EntryCodec.decode(name, in.readAllBytes());
         }

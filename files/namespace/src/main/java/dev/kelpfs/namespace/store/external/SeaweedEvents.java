@@ -14,10 +14,13 @@ import java.util.Locale;
  */
 final class SeaweedEvents {
     private static final String DIRECTORY = "/topics/.system/log";
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("HH-mm", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter DAY =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter MINUTE =
+            DateTimeFormatter.ofPattern("HH-mm", Locale.ROOT).withZone(ZoneOffset.UTC);
     /** Sorts after the dot that follows the minute in a file name. */
     private static final String AFTER_MINUTE = "~";
+
     private static final int MAX_DAYS = 400;
 
     private SeaweedEvents() {}

@@ -14,9 +14,10 @@ import java.util.random.RandomGenerator;
  * @param lost called with the reason if another filer takes over one of the databases, in which case this filer must
  *     stop
  */
-public record StoreOwner(Optional<ServerAddress> address, Ticker ticker, RandomGenerator random, Consumer<String> lost) {
+public record StoreOwner(
+        Optional<ServerAddress> address, Ticker ticker, RandomGenerator random, Consumer<String> lost) {
     /** Creates an owner that serves no clients. */
     public StoreOwner(Ticker ticker, RandomGenerator random) {
-        this(Optional.empty(), ticker, random, lost -> { });
+        this(Optional.empty(), ticker, random, lost -> {});
     }
 }

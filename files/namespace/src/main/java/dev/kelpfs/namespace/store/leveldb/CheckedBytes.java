@@ -15,7 +15,7 @@ final class CheckedBytes {
     /** Fills a buffer from its current position, stopping at end of file. */
     static void fill(ByteBuffer target, DiskFile file, long from) throws IOException {
         long begin = from - target.position();
-        while (target.hasRemaining() && file.read(target, begin + target.position()) > 0) { }
+        while (target.hasRemaining() && file.read(target, begin + target.position()) > 0) {}
     }
 
     /** Returns the CRC-32C, masked as in LevelDB because a plain CRC of data that contains CRCs would be weak. */

@@ -43,7 +43,8 @@ public final class LevelDb {
         }
         List<String> logs = disk.list(directory).stream()
                 .filter(name -> name.matches("[0-9]{6,18}\\.log") && list.isNeeded(number(name)))
-                .sorted((a, b) -> Long.compare(number(a), number(b))).toList();
+                .sorted((a, b) -> Long.compare(number(a), number(b)))
+                .toList();
         for (String log : logs) LogRecords.read(directory.resolve(log), disk, record -> apply(record, target));
     }
 

@@ -70,10 +70,13 @@ final class LogRecords {
             if (kind == 0 && length == 0) return;
             // A torn tail left by a killed writer.
             if (at + HEADER + length > block.limit() && block.limit() < BLOCK) return;
-            if (at + HEADER + length > block.limit()) throw new IOException("fragment extends past the end of its block");
-            if (block.getInt(at) != CheckedBytes.checksum(block.array(), at + KIND_OFFSET, length + 1)) throw new IOException("checksum mismatch");
+            if (at + HEADER + length > block.limit())
+                throw new IOException("fragment extends past the end of its block");
+            if (block.getInt(at) != CheckedBytes.checksum(block.array(), at + KIND_OFFSET, length + 1))
+                throw new IOException("checksum mismatch");
             if (kind == FULL || kind == FIRST) record.reset();
-            if (record.size() + length > MAX_RECORD_BYTES) throw new IOException("record exceeds " + MAX_RECORD_BYTES + " bytes");
+            if (record.size() + length > MAX_RECORD_BYTES)
+                throw new IOException("record exceeds " + MAX_RECORD_BYTES + " bytes");
             record.write(block.array(), at + HEADER, length);
             if (kind == FULL || kind == LAST) reader.read(CodedInputStream.newInstance(record.toByteArray()));
             at += HEADER + length;

@@ -17,7 +17,9 @@ record RowKey(byte[] bytes, long change) implements Comparable<RowKey> {
     static RowKey decode(byte[] key) throws IOException {
         int length = key.length - Long.BYTES;
         if (length < 0) throw new IOException("key too short: " + key.length + " bytes");
-        return new RowKey(Arrays.copyOf(key, length), ByteBuffer.wrap(key).order(ByteOrder.LITTLE_ENDIAN).getLong(length));
+        return new RowKey(
+                Arrays.copyOf(key, length),
+                ByteBuffer.wrap(key).order(ByteOrder.LITTLE_ENDIAN).getLong(length));
     }
 
     int kind() {

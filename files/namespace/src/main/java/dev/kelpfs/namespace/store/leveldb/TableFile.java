@@ -72,8 +72,11 @@ final class TableFile implements AutoCloseable {
         CodedInputStream handles = CodedInputStream.newInstance(footer);
         handles.readRawVarint64();
         handles.readRawVarint64();
-        entries(block(handles), (last, handle) ->
-                entries(block(CodedInputStream.newInstance(handle)), (key, value) -> rows.add(RowKey.decode(key), value)));
+        entries(
+                block(handles),
+                (last, handle) -> entries(
+                        block(CodedInputStream.newInstance(handle)),
+                        (key, value) -> rows.add(RowKey.decode(key), value)));
     }
 
     private byte[] bytes(long from, int length) throws IOException {
@@ -86,7 +89,8 @@ final class TableFile implements AutoCloseable {
     private byte[] block(CodedInputStream handle) throws IOException {
         long offset = handle.readRawVarint64();
         long size = handle.readRawVarint64();
-        if (size < 0 || size > MAX_BLOCK_BYTES) throw new IOException("invalid block size: " + Long.toUnsignedString(size) + " bytes");
+        if (size < 0 || size > MAX_BLOCK_BYTES)
+            throw new IOException("invalid block size: " + Long.toUnsignedString(size) + " bytes");
         byte[] stored = bytes(offset, (int) size + TRAILER);
         int sum = ByteBuffer.wrap(stored).order(ByteOrder.LITTLE_ENDIAN).getInt(stored.length - Integer.BYTES);
         if (sum != CheckedBytes.checksum(stored, 0, stored.length - Integer.BYTES)) {
@@ -111,17 +115,21 @@ final class TableFile implements AutoCloseable {
     }
 
     private static void entries(byte[] block, Entries entries) throws IOException {
-        int offsets = block.length < Integer.BYTES ? -1
+        int offsets = block.length < Integer.BYTES
+                ? -1
                 : ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN).getInt(block.length - Integer.BYTES);
         long end = block.length - Integer.BYTES * (offsets + 1L);
-        if (offsets < 0 || end < 0) throw new IOException("invalid block: " + block.length + " bytes with " + offsets + " restart offsets");
+        if (offsets < 0 || end < 0)
+            throw new IOException("invalid block: " + block.length + " bytes with " + offsets + " restart offsets");
         CodedInputStream in = CodedInputStream.newInstance(block, 0, (int) end);
         byte[] key = {};
         while (!in.isAtEnd()) {
             int shared = in.readRawVarint32();
             int unshared = in.readRawVarint32();
             int length = in.readRawVarint32();
-            if (shared < 0 || shared > key.length) throw new IOException("invalid key: shares " + shared + " bytes with a previous key of " + key.length + " bytes");
+            if (shared < 0 || shared > key.length)
+                throw new IOException(
+                        "invalid key: shares " + shared + " bytes with a previous key of " + key.length + " bytes");
             byte[] rest = in.readRawBytes(unshared);
             key = Arrays.copyOf(key, shared + unshared);
             System.arraycopy(rest, 0, key, shared, unshared);

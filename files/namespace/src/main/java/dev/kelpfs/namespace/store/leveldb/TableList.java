@@ -96,7 +96,8 @@ final class TableList {
      */
     List<Table> oldestFirst() {
         List<Table> sorted = new ArrayList<>(tables.values());
-        sorted.sort(Comparator.comparingInt(Table::level).reversed()
+        sorted.sort(Comparator.comparingInt(Table::level)
+                .reversed()
                 .thenComparing((a, b) -> a.level == 0 ? Long.compare(a.number, b.number) : b.first.compareTo(a.first)));
         return sorted;
     }

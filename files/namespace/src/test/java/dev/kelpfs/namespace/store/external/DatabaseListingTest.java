@@ -2,13 +2,13 @@ package dev.kelpfs.namespace.store.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.wire.filer.Entry;
@@ -29,13 +29,20 @@ class DatabaseListingTest {
     void requestsOnlyExpectedRowCount() throws Exception {
         try (EntryStore store = MemoryRows.open(database)) {
             List<StoreChange> files = new ArrayList<>();
-            for (int i = 0; i < 600; i++) files.add(new StoreChange.Put(DIRECTORY.child("%04d".formatted(i)), Entry.getDefaultInstance()));
+            for (int i = 0; i < 600; i++)
+                files.add(new StoreChange.Put(DIRECTORY.child("%04d".formatted(i)), Entry.getDefaultInstance()));
             store.apply(files);
             InstantSource clock = InstantSource.system();
-            try (Namespace namespace = Namespace.open(store, ChangeLog.open(store, clock, new Seed(1).random()), clock,
-                    new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
+            try (Namespace namespace = Namespace.open(
+                    store,
+                    ChangeLog.open(store, clock, new Seed(1).random()),
+                    clock,
+                    new BucketPaths(EntryPath.parse("/buckets")),
+                    () -> PathRules.NONE)) {
                 assertThat(pages(namespace, 100)).containsExactly(100);
-                assertThat(pages(namespace, 500)).as("the first page is small because entries may be large").containsExactly(256, 244);
+                assertThat(pages(namespace, 500))
+                        .as("the first page is small because entries may be large")
+                        .containsExactly(256, 244);
             }
         }
     }

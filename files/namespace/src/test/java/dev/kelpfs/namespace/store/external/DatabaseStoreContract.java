@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.EntryStoreContract;
 import dev.kelpfs.namespace.store.Journal;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.store.StoreChange;
-import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.database.DatabaseServer;
 import dev.kelpfs.testkit.database.FilerStoreContract;
@@ -86,7 +86,9 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
     /** Two filers would overwrite each other's changes. */
     @Test
     void rejectsSecondFiler() throws IOException {
-        assertThatThrownBy(() -> Databases.open(choice)).isInstanceOf(IOException.class).hasMessageContaining("another filer");
+        assertThatThrownBy(() -> Databases.open(choice))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("another filer");
         put("/a/f", 1);
         assertThat(names("/a", NameRange.ALL)).containsExactly("f");
     }
@@ -126,14 +128,22 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
         server().kill();
         try {
             String address = server().address();
-            assertThatThrownBy(() -> put("/a/g", 1)).isInstanceOf(IOException.class).hasMessageContaining(address);
-            assertThatThrownBy(() -> store.find(path("/a/f"))).isInstanceOf(IOException.class).hasMessageContaining(address);
+            assertThatThrownBy(() -> put("/a/g", 1))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining(address);
+            assertThatThrownBy(() -> store.find(path("/a/f")))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining(address);
             assertThatThrownBy(() -> Databases.open(choice))
-                    .isInstanceOf(IOException.class).hasMessageContaining(address);
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining(address);
         } finally {
             server().killAndStart();
         }
-        Await.until("the store responds again", Duration.ofSeconds(60), () -> store.find(path("/a/f")).isPresent());
+        Await.until(
+                "the store responds again",
+                Duration.ofSeconds(60),
+                () -> store.find(path("/a/f")).isPresent());
         // A failed change is applied either completely or not at all, and the next one succeeds.
         put("/a/h", 1);
         assertThat(names("/a", NameRange.startingWith("h"))).containsExactly("h");
@@ -147,8 +157,12 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
         server().pause(true);
         try {
             String address = server().address();
-            assertThatThrownBy(() -> put("/a/g", 1)).isInstanceOf(IOException.class).hasMessageContaining(address);
-            assertThatThrownBy(() -> store.find(path("/a/f"))).isInstanceOf(IOException.class).hasMessageContaining(address);
+            assertThatThrownBy(() -> put("/a/g", 1))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining(address);
+            assertThatThrownBy(() -> store.find(path("/a/f")))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining(address);
         } finally {
             server().pause(false);
         }
@@ -163,13 +177,20 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
     @Test
     void dropsExpiredEntries() throws Exception {
         long now = InstantSource.system().instant().getEpochSecond();
-        Entry second = entry("second", 1).toBuilder().setAttributes(FuseAttributes.newBuilder().setCrtime(now).setTtlSec(1)).build();
-        store.apply(List.of(new StoreChange.Put(path("/t/second"), second), new StoreChange.Put(path("/t/stays"), entry("stays", 1))));
+        Entry second = entry("second", 1).toBuilder()
+                .setAttributes(FuseAttributes.newBuilder().setCrtime(now).setTtlSec(1))
+                .build();
+        store.apply(List.of(
+                new StoreChange.Put(path("/t/second"), second),
+                new StoreChange.Put(path("/t/stays"), entry("stays", 1))));
         if (!removesExpiredEntries()) {
             assertThat(names("/t", NameRange.ALL)).containsExactly("second", "stays");
             return;
         }
-        Await.until("the database removes the expired entry", Duration.ofSeconds(60), () -> store.find(path("/t/second")).isEmpty());
+        Await.until(
+                "the database removes the expired entry",
+                Duration.ofSeconds(60),
+                () -> store.find(path("/t/second")).isEmpty());
         assertThat(names("/t", NameRange.ALL)).containsExactly("stays");
     }
 }

@@ -73,11 +73,14 @@ class EtcdStoreIT extends DatabaseStoreContract {
     void stopsWritingWhenFenced() throws IOException {
         put("/a/f", 1);
         byte[] writer = (prefix.substring(1) + "kelp.writer").getBytes(UTF_8);
-        try (FilerStore another = choice(prefix).open(); FilerStore raw = choice("p").open()) {
+        try (FilerStore another = choice(prefix).open();
+                FilerStore raw = choice("p").open()) {
             byte[] before = raw.value(writer).orElseThrow();
             another.write(List.of(new RowChange.Delete("/none", "x")));
             for (int attempt = 0; attempt < 3; attempt++) {
-                assertThatThrownBy(() -> put("/a/g", 1)).isInstanceOf(IOException.class).hasMessageContaining("another filer");
+                assertThatThrownBy(() -> put("/a/g", 1))
+                        .isInstanceOf(IOException.class)
+                        .hasMessageContaining("another filer");
             }
             raw.write(List.of(new RowChange.PutValue(writer, before)));
         }

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class GroupedReadsTest {
     private static List<Optional<byte[]>> values(List<String> keys) {
-        return keys.stream().map(key -> key.isEmpty() ? Optional.<byte[]>empty() : Optional.of(key.getBytes(UTF_8))).toList();
+        return keys.stream()
+                .map(key -> key.isEmpty() ? Optional.<byte[]>empty() : Optional.of(key.getBytes(UTF_8)))
+                .toList();
     }
 
     @Test
@@ -63,9 +65,12 @@ class GroupedReadsTest {
             if (keys.contains("failing")) throw new IOException("database unavailable");
             return values(keys);
         });
-        assertThatThrownBy(() -> reads.read("failing")).isInstanceOf(IOException.class).hasMessage("database unavailable");
+        assertThatThrownBy(() -> reads.read("failing"))
+                .isInstanceOf(IOException.class)
+                .hasMessage("database unavailable");
         assertThat(reads.read("")).isEmpty();
-        assertThat(reads.read("here")).hasValueSatisfying(value -> assertThat(value).asString().isEqualTo("here"));
+        assertThat(reads.read("here"))
+                .hasValueSatisfying(value -> assertThat(value).asString().isEqualTo("here"));
     }
 
     @Test
@@ -83,7 +88,8 @@ class GroupedReadsTest {
             for (int i = 0; i < 50; i++) {
                 int thread = i;
                 all.add(threads.submit(() -> {
-                    for (int j = 0; j < 200; j++) assertThat(read(reads, thread + "." + j)).isEqualTo(thread + "." + j);
+                    for (int j = 0; j < 200; j++)
+                        assertThat(read(reads, thread + "." + j)).isEqualTo(thread + "." + j);
                 }));
             }
         }

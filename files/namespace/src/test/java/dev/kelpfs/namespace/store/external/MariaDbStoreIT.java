@@ -27,10 +27,13 @@ class MariaDbStoreIT extends SqlStoreContract {
         directory = TestDirectory.create("mariadb");
         TestAuthority authority = TestAuthority.named("authority");
         Files.writeString(directory.resolve("authority.crt"), authority.certificate());
-        Files.writeString(directory.resolve("other.crt"), TestAuthority.named("other").certificate());
+        Files.writeString(
+                directory.resolve("other.crt"), TestAuthority.named("other").certificate());
         authority.issue("localhost").writeTo(directory.path(), "server");
         server = SqlServer.mariadb(
-                directory.path(), "--ssl-cert=" + directory.resolve("server.crt"), "--ssl-key=" + directory.resolve("server.key"));
+                directory.path(),
+                "--ssl-cert=" + directory.resolve("server.crt"),
+                "--ssl-key=" + directory.resolve("server.key"));
     }
 
     @AfterAll
@@ -47,17 +50,31 @@ class MariaDbStoreIT extends SqlStoreContract {
     @Test
     void verifiesServerCertificateAgainstCa() throws Exception {
         StoreSettings settings = server.emptyDatabase();
-        try (FilerStore store = encrypted(settings, directory.resolve("authority.crt")).open()) {
+        try (FilerStore store =
+                encrypted(settings, directory.resolve("authority.crt")).open()) {
             store.write(List.of(new RowChange.Put("/a", "f", new byte[] {1}, 0)));
             assertThat(store.find("/a", "f")).isPresent();
         }
         assertThatThrownBy(encrypted(settings, directory.resolve("other.crt"))::open)
-                .isInstanceOf(IOException.class).hasMessageContaining("certificate");
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("certificate");
     }
 
     private static DatabaseChoice encrypted(StoreSettings settings, Path authority) {
-        return Databases.choice("mysql2", Map.of(
-                "hostname", "localhost", "port", settings.text("port", ""), "username", settings.text("username", ""),
-                "database", settings.text("database", ""), "enable_tls", "true", "ca_crt", authority.toString()));
+        return Databases.choice(
+                "mysql2",
+                Map.of(
+                        "hostname",
+                        "localhost",
+                        "port",
+                        settings.text("port", ""),
+                        "username",
+                        settings.text("username", ""),
+                        "database",
+                        settings.text("database", ""),
+                        "enable_tls",
+                        "true",
+                        "ca_crt",
+                        authority.toString()));
     }
 }

@@ -2,10 +2,10 @@ package dev.kelpfs.namespace.store.external;
 
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.NameOrder;
-import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.Row;
 import dev.kelpfs.filerstore.RowChange;
+import dev.kelpfs.namespace.store.EntryStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
@@ -116,8 +116,10 @@ public final class MemoryRows {
         public List<Row> list(String directory, String from, boolean inclusive, int limit) {
             pages.add(limit);
             synchronized (MemoryRows.this) {
-                return names(directory).tailMap(from, inclusive).entrySet().stream().limit(limit)
-                        .map(row -> new Row(row.getKey(), row.getValue())).toList();
+                return names(directory).tailMap(from, inclusive).entrySet().stream()
+                        .limit(limit)
+                        .map(row -> new Row(row.getKey(), row.getValue()))
+                        .toList();
             }
         }
 
@@ -152,7 +154,8 @@ public final class MemoryRows {
             switch (change) {
                 case RowChange.Put put -> {
                     if (put.value().length > maxValueBytes) {
-                        throw new IOException("row too large: " + put.value().length + " bytes, the limit is " + maxValueBytes);
+                        throw new IOException(
+                                "row too large: " + put.value().length + " bytes, the limit is " + maxValueBytes);
                     }
                     if (put.directory().equals(yieldingDirectory)) letOthersWrite();
                     names(put.directory()).put(put.name(), put.value());

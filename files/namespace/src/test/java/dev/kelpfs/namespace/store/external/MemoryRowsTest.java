@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filerstore.FilerStore;
+import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.EntryStoreContract;
 import dev.kelpfs.namespace.store.Journal;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.store.StoreChange;
-import dev.kelpfs.filerstore.FilerStore;
-import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
@@ -44,8 +44,11 @@ class MemoryRowsTest extends EntryStoreContract {
         connection.breakAfter(2);
         List<StoreChange> changes = List.of(
                 new StoreChange.Put(path("/a/g"), entry("g", 1)), new StoreChange.Put(path("/a/h"), entry("h", 1)),
-                new StoreChange.Delete(path("/a/f")), new StoreChange.Append(Journal.EVENTS, 5, ByteString.copyFromUtf8("e")));
-        assertThatThrownBy(() -> store.apply(changes)).isInstanceOf(IOException.class).hasMessageContaining("unavailable");
+                new StoreChange.Delete(path("/a/f")),
+                        new StoreChange.Append(Journal.EVENTS, 5, ByteString.copyFromUtf8("e")));
+        assertThatThrownBy(() -> store.apply(changes))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("unavailable");
         assertThat(names("/a", NameRange.ALL)).as("the whole change is visible").containsExactly("g", "h");
         assertThat(events()).as("its events are not visible yet").isEmpty();
 
@@ -68,17 +71,28 @@ class MemoryRowsTest extends EntryStoreContract {
         put("/a/f", 1);
         put("/a/g", 1);
         rows.limitValues(600_000);
-        Entry large = entry("f", 2).toBuilder().setContent(ByteString.copyFrom(new byte[700_000])).build();
-        Entry fitting = entry("g", 2).toBuilder().setContent(ByteString.copyFrom(new byte[500_000])).build();
+        Entry large = entry("f", 2).toBuilder()
+                .setContent(ByteString.copyFrom(new byte[700_000]))
+                .build();
+        Entry fitting = entry("g", 2).toBuilder()
+                .setContent(ByteString.copyFrom(new byte[500_000]))
+                .build();
         List<StoreChange> changes = List.of(
-                new StoreChange.Put(path("/a/g"), fitting), new StoreChange.Put(path("/a/f"), large), new StoreChange.Delete(path("/a/h")),
+                new StoreChange.Put(path("/a/g"), fitting),
+                new StoreChange.Put(path("/a/f"), large),
+                new StoreChange.Delete(path("/a/h")),
                 new StoreChange.Append(Journal.EVENTS, 5, ByteString.copyFromUtf8("e")));
-        assertThatThrownBy(() -> store.apply(changes)).isInstanceOf(IOException.class).hasMessageContaining("row too large");
+        assertThatThrownBy(() -> store.apply(changes))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("row too large");
         assertThat(store.find(path("/a/f"))).contains(entry("f", 1));
-        assertThat(store.find(path("/a/g"))).as("a row that the database accepted is rolled back").contains(entry("g", 1));
+        assertThat(store.find(path("/a/g")))
+                .as("a row that the database accepted is rolled back")
+                .contains(entry("g", 1));
 
         store.apply(List.of(
-                new StoreChange.Put(path("/a/g"), fitting), new StoreChange.Append(Journal.EVENTS, 6, ByteString.copyFromUtf8("e"))));
+                new StoreChange.Put(path("/a/g"), fitting),
+                new StoreChange.Append(Journal.EVENTS, 6, ByteString.copyFromUtf8("e"))));
         assertThat(store.find(path("/a/g"))).contains(fitting);
         assertThat(events()).containsExactly(6L);
         EntryStore another = rows.open();
@@ -93,11 +107,14 @@ class MemoryRowsTest extends EntryStoreContract {
     @Test
     void hidesUncommittedEvents() throws IOException {
         rows.limitValues(600_000);
-        Entry large = entry("f", 2).toBuilder().setContent(ByteString.copyFrom(new byte[700_000])).build();
+        Entry large = entry("f", 2).toBuilder()
+                .setContent(ByteString.copyFrom(new byte[700_000]))
+                .build();
         StoreChange first = new StoreChange.Append(Journal.EVENTS, 5, ByteString.copyFromUtf8("e"));
         StoreChange next = new StoreChange.Append(Journal.EVENTS, 6, ByteString.copyFromUtf8("e"));
         assertThatThrownBy(() -> store.apply(List.of(first, next, new StoreChange.Put(path("/a/f"), large))))
-                .isInstanceOf(IOException.class).hasMessageContaining("row too large");
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("row too large");
         store.apply(List.of(first));
         connection.write(List.of(row("kelp.events/0000000000000000", "0000000000000006")));
         assertThat(events()).containsExactly(5L);
@@ -107,14 +124,19 @@ class MemoryRowsTest extends EntryStoreContract {
     @Test
     void changeWithLargeRowIsAtomic() throws IOException {
         // Both are large enough that the change record spans several parts.
-        Entry old = entry("f", 1).toBuilder().setContent(ByteString.copyFrom(new byte[600_000])).build();
-        Entry large = entry("f", 2).toBuilder().setContent(ByteString.copyFrom(new byte[700_000])).build();
+        Entry old = entry("f", 1).toBuilder()
+                .setContent(ByteString.copyFrom(new byte[600_000]))
+                .build();
+        Entry large = entry("f", 2).toBuilder()
+                .setContent(ByteString.copyFrom(new byte[700_000]))
+                .build();
         boolean isApplied = false;
         for (int writes = 0; !isApplied; writes++) {
             MemoryRows database = new MemoryRows(1);
             MemoryRows.Connection dying = database.connect(Long.MAX_VALUE);
             EntryStore before = MemoryRows.open(dying);
-            before.apply(List.of(new StoreChange.Put(path("/a/f"), old), new StoreChange.Put(path("/a/g"), entry("g", 1))));
+            before.apply(
+                    List.of(new StoreChange.Put(path("/a/f"), old), new StoreChange.Put(path("/a/g"), entry("g", 1))));
             dying.breakAfter(writes);
             try {
                 before.apply(List.of(new StoreChange.Put(path("/a/f"), large), new StoreChange.Delete(path("/a/g"))));
@@ -125,7 +147,9 @@ class MemoryRowsTest extends EntryStoreContract {
             EntryStore after = database.open();
             boolean isVisible = after.find(path("/a/f")).equals(Optional.of(large));
             assertThat(after.find(path("/a/f"))).contains(isVisible ? large : old);
-            assertThat(after.find(path("/a/g")).isEmpty()).as("the rest of the change, after %d writes", writes).isEqualTo(isVisible);
+            assertThat(after.find(path("/a/g")).isEmpty())
+                    .as("the rest of the change, after %d writes", writes)
+                    .isEqualTo(isVisible);
             assertThat(isVisible || !isApplied).isTrue();
         }
     }
@@ -147,7 +171,8 @@ class MemoryRowsTest extends EntryStoreContract {
     void doesNotReplayChangeAfterAnotherFilerWrote() throws IOException {
         put("/a/f", 1);
         connection.write(List.of(
-                row("/topics/.system/log", "9999-12-31"), row("/topics/.system/log/9999-12-31", "23-59.0000abcd"),
+                row("/topics/.system/log", "9999-12-31"),
+                row("/topics/.system/log/9999-12-31", "23-59.0000abcd"),
                 new RowChange.Delete("/a", "f")));
         assertThat(rows.open().find(path("/a/f"))).isEmpty();
     }
@@ -165,7 +190,8 @@ class MemoryRowsTest extends EntryStoreContract {
             String name = "d%02d".formatted(i);
             names.add(name);
             puts.add(new StoreChange.Put(path("/a/" + name), entry(name, 7)));
-            for (int j = 0; j < 100; j++) puts.add(new StoreChange.Put(path("/a/" + name + "/f" + j), entry("f" + j, j + 100)));
+            for (int j = 0; j < 100; j++)
+                puts.add(new StoreChange.Put(path("/a/" + name + "/f" + j), entry("f" + j, j + 100)));
         }
         store.apply(puts);
         long before = connection.writes();
@@ -227,7 +253,9 @@ class MemoryRowsTest extends EntryStoreContract {
         }
         store.apply(List.of(new StoreChange.Remove(Journal.EVENTS, 1, 3 * minute)));
         assertThat(events()).first().isEqualTo(3 * minute - 1 + minute / 2);
-        assertThat(connection.list("kelp.events", "", false, 100)).as("remaining minutes").hasSize(2);
+        assertThat(connection.list("kelp.events", "", false, 100))
+                .as("remaining minutes")
+                .hasSize(2);
         assertThat(store.lastNumber(Journal.EVENTS)).isEqualTo(5 * minute - 1);
     }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filerstore.Row;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.EntryStoreContract;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.store.StoreChange;
-import dev.kelpfs.filerstore.Row;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -33,7 +33,8 @@ class PathDatabasesTest extends EntryStoreContract {
     private EntryStore open(MemoryRows.Connection below) throws IOException {
         // Freeze time, because a database that is slow to fail is skipped for a few seconds.
         Ticker frozen = () -> 0;
-        return new ExternalStore(new PathDatabases(main.connect(Long.MAX_VALUE), Map.of("/a", below)), InstantSource.system(), frozen);
+        return new ExternalStore(
+                new PathDatabases(main.connect(Long.MAX_VALUE), Map.of("/a", below)), InstantSource.system(), frozen);
     }
 
     @Override
@@ -54,7 +55,10 @@ class PathDatabasesTest extends EntryStoreContract {
     void outageMidChangeDoesNotBlockOthers() throws IOException {
         for (String directory : List.of("/a", "/d", "/a/d")) put(directory, 7);
         for (String file : List.of("/a/d/f", "/a/d/g")) put(file, 1);
-        assertThat(connection.list("/", "", false, 10)).extracting(Row::name).as("paths are relative to the directory").containsExactly("d");
+        assertThat(connection.list("/", "", false, 10))
+                .extracting(Row::name)
+                .as("paths are relative to the directory")
+                .containsExactly("d");
         int rows = 0;
         for (; !tryMove(rows); rows++) {
             put("/b" + rows, 7);
@@ -63,7 +67,9 @@ class PathDatabasesTest extends EntryStoreContract {
             // Alternate between continuing with this filer and with a restarted one.
             if (rows % 2 == 0) store = open(connection);
             put("/a/c", rows + 1);
-            assertThat(connection.list("/d", "", false, 10)).extracting(Row::name).containsExactly("f", "g");
+            assertThat(connection.list("/d", "", false, 10))
+                    .extracting(Row::name)
+                    .containsExactly("f", "g");
             assertContents(List.of("f", "g"), List.of());
         }
         assertThat(rows).isGreaterThanOrEqualTo(3);
@@ -100,6 +106,8 @@ class PathDatabasesTest extends EntryStoreContract {
         assertThat(store.find(path("/a/f"))).contains(entry("f", 1));
         put("/b", 7);
         store.apply(List.of(new StoreChange.Delete(path("/a/f"))));
-        assertThat(store.find(path("/a/f"))).as("deletes succeed on a full database").isEmpty();
+        assertThat(store.find(path("/a/f")))
+                .as("deletes succeed on a full database")
+                .isEmpty();
     }
 }

@@ -33,7 +33,8 @@ class RedisClusterIT extends FilerStoreContract {
     static void start() throws IOException, InterruptedException {
         directory = TestDirectory.create("redis-cluster");
         for (int i = 0; i < 3; i++) {
-            SERVERS.add(RedisServer.start(Files.createDirectory(directory.resolve("" + i)), "--cluster-enabled", "yes"));
+            SERVERS.add(
+                    RedisServer.start(Files.createDirectory(directory.resolve("" + i)), "--cluster-enabled", "yes"));
         }
         HostAndPort first = HostAndPort.from(SERVERS.getFirst().address());
         for (int i = 0; i < SERVERS.size(); i++) {
@@ -50,8 +51,11 @@ class RedisClusterIT extends FilerStoreContract {
     private static void awaitCluster() throws InterruptedException {
         for (RedisServer server : SERVERS) {
             try (Jedis redis = new Jedis(HostAndPort.from(server.address()))) {
-                Await.until("the cluster has formed", Duration.ofSeconds(60), () ->
-                        redis.clusterInfo().contains("cluster_state:ok") && redis.clusterInfo().contains("cluster_known_nodes:3"));
+                Await.until(
+                        "the cluster has formed",
+                        Duration.ofSeconds(60),
+                        () -> redis.clusterInfo().contains("cluster_state:ok")
+                                && redis.clusterInfo().contains("cluster_known_nodes:3"));
             }
         }
     }
@@ -65,8 +69,12 @@ class RedisClusterIT extends FilerStoreContract {
 
     @Override
     protected FilerStore open() throws IOException {
-        FilerStore store = Databases.choice("redis_cluster2", Map.of("addresses", SERVERS.get(1).address(), "keyPrefix", prefix)).open();
-        assertThat(store.maxAtomicChanges()).as("the keys of one change span several servers").isEqualTo(1);
+        FilerStore store = Databases.choice(
+                        "redis_cluster2", Map.of("addresses", SERVERS.get(1).address(), "keyPrefix", prefix))
+                .open();
+        assertThat(store.maxAtomicChanges())
+                .as("the keys of one change span several servers")
+                .isEqualTo(1);
         return store;
     }
 

@@ -33,24 +33,32 @@ class RedisSentinelIT {
                     sentinel failover-timeout names 5000
                     """.formatted(address.getHost(), address.getPort()));
             try (RedisServer second = RedisServer.start(
-                            Files.createDirectory(directory.resolve("second")), "--replicaof", address.getHost(), "" + address.getPort());
+                            Files.createDirectory(directory.resolve("second")),
+                            "--replicaof",
+                            address.getHost(),
+                            "" + address.getPort());
                     RedisServer sentinel = RedisServer.sentinel(configuration);
                     FilerStore store = Databases.choice(
-                            "redis2_sentinel", Map.of("addresses", sentinel.address(), "masterName", "names")).open()) {
+                                    "redis2_sentinel", Map.of("addresses", sentinel.address(), "masterName", "names"))
+                            .open()) {
                 store.write(List.of(put("before")));
                 try (Jedis redis = new Jedis(HostAndPort.from(second.address()))) {
                     Await.until("the write is replicated", Duration.ofSeconds(60), () -> redis.exists("/a/before"));
                 }
                 try (Jedis redis = new Jedis(HostAndPort.from(sentinel.address()))) {
-                    Await.until("the sentinel has discovered the replica", Duration.ofSeconds(60), () ->
-                            redis.sentinelReplicas("names").size() == 1);
+                    Await.until(
+                            "the sentinel has discovered the replica",
+                            Duration.ofSeconds(60),
+                            () -> redis.sentinelReplicas("names").size() == 1);
                 }
                 first.kill();
                 Await.until("the store accepts writes again", Duration.ofSeconds(60), () -> {
                     store.write(List.of(put("after")));
                     return true;
                 });
-                assertThat(store.list("/a", "", false, 10)).extracting(row -> row.name()).containsExactly("after", "before");
+                assertThat(store.list("/a", "", false, 10))
+                        .extracting(row -> row.name())
+                        .containsExactly("after", "before");
                 try (Jedis redis = new Jedis(HostAndPort.from(second.address()))) {
                     assertThat(redis.exists("/a/after")).isTrue();
                 }

@@ -30,12 +30,18 @@ class SqlSettingsTest {
     @Test
     void parsesDsn() {
         Map<String, String> keys = Map.of(
-                "dsn", "root:p@ss:word@tcp(127.0.0.1:1)/names?collation=utf8mb4_bin", "hostname", "unused",
-                "upsertQuery", "INSERT INTO `%s` (`dirhash`,`name`,`directory`,`meta`) VALUES (?,?,?,?)");
+                "dsn",
+                "root:p@ss:word@tcp(127.0.0.1:1)/names?collation=utf8mb4_bin",
+                "hostname",
+                "unused",
+                "upsertQuery",
+                "INSERT INTO `%s` (`dirhash`,`name`,`directory`,`meta`) VALUES (?,?,?,?)");
         assertThatThrownBy(() -> new SqlStoreProvider().open(StoreSettings.of("mysql", keys)))
                 .hasMessageContaining("cannot connect to MySQL at 127.0.0.1:1, database names");
-        assertThatThrownBy(() -> new SqlStoreProvider().open(StoreSettings.of("mysql", Map.of("dsn", "root:secret@unix(/run/my.sock)/n"))))
-                .hasMessageContaining("tcp(host:3306)").hasMessageNotContaining("secret");
+        assertThatThrownBy(() -> new SqlStoreProvider()
+                        .open(StoreSettings.of("mysql", Map.of("dsn", "root:secret@unix(/run/my.sock)/n"))))
+                .hasMessageContaining("tcp(host:3306)")
+                .hasMessageNotContaining("secret");
     }
 
     /** The test certificate is valid for 127.0.0.1, but not for 127.0.0.2. Only Linux has both addresses by default. */
@@ -49,7 +55,8 @@ class SqlSettingsTest {
     private static boolean redisSendsCommandsOverTls(String host) throws Exception {
         TestAuthority authority = TestAuthority.named("test CA");
         AtomicBoolean receivedCommand = new AtomicBoolean();
-        try (ServerSocket server = serverContext(authority.issue("redis")).getServerSocketFactory()
+        try (ServerSocket server = serverContext(authority.issue("redis"))
+                .getServerSocketFactory()
                 .createServerSocket(0, 0, InetAddress.getByName(host))) {
             Thread.ofVirtual().start(() -> {
                 while (!server.isClosed()) {
@@ -61,9 +68,14 @@ class SqlSettingsTest {
                 }
             });
             Configuration configuration = Configuration.of(Map.of(
-                    Configuration.variable("redis2.address"), host + ":" + server.getLocalPort(),
-                    Configuration.variable("redis2.enable_tls"), "true", Configuration.variable("redis2.ca_cert_path"), "ca.crt"));
-            StoreSettings settings = new StoreSettings("redis2", configuration, file -> Optional.of(authority.certificate()));
+                    Configuration.variable("redis2.address"),
+                    host + ":" + server.getLocalPort(),
+                    Configuration.variable("redis2.enable_tls"),
+                    "true",
+                    Configuration.variable("redis2.ca_cert_path"),
+                    "ca.crt"));
+            StoreSettings settings =
+                    new StoreSettings("redis2", configuration, file -> Optional.of(authority.certificate()));
             // Fails in both cases, because the server never responds.
             assertThatThrownBy(() -> Databases.open(Databases.choice(settings))).isInstanceOf(IOException.class);
         }
@@ -72,7 +84,8 @@ class SqlSettingsTest {
 
     private static SSLContext serverContext(TestAuthority.Issued issued) throws Exception {
         Certificate certificate = CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(issued.certificate().getBytes(StandardCharsets.US_ASCII)));
+                .generateCertificate(
+                        new ByteArrayInputStream(issued.certificate().getBytes(StandardCharsets.US_ASCII)));
         char[] password = "test".toCharArray();
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(null, null);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.entry.EntryCodec;
 import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.StoreSettings;
+import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.testkit.database.DatabaseServer;
 import dev.kelpfs.testkit.database.FilerStoreContract;
 import dev.kelpfs.testkit.database.SqlServer;
@@ -53,7 +53,8 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
 
         private static DatabaseChoice older(StoreSettings settings) {
             Map<String, String> same = new HashMap<>();
-            for (String key : List.of("hostname", "port", "username", "database")) same.put(key, settings.text(key, ""));
+            for (String key : List.of("hostname", "port", "username", "database"))
+                same.put(key, settings.text(key, ""));
             return Databases.choice(settings.type().replace("2", ""), same);
         }
     }
@@ -69,15 +70,19 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
         // The number is the first eight bytes of the directory's MD5.
         assertThat(rows("filemeta WHERE directory LIKE '/%'"))
                 .containsExactlyInAnyOrder(
-                        "448519926783584983 /a f", "7378810950367401542 / buckets", "6793468351665586313 /buckets photos");
+                        "448519926783584983 /a f",
+                        "7378810950367401542 / buckets",
+                        "6793468351665586313 /buckets photos");
         assertThat(rows("photos")).containsExactlyInAnyOrder("7378810950367401542 / x", "-3708901894713370524 /x f");
-        try (Connection connection = sql().connect(); Statement statement = connection.createStatement();
+        try (Connection connection = sql().connect();
+                Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT meta FROM filemeta WHERE directory = '/a'")) {
             assertThat(row.next()).isTrue();
             assertThat(row.getBytes(1)).isEqualTo(EntryCodec.encode(entry("f", 1)));
         }
         store().apply(List.of(
-                new StoreChange.Delete(path("/buckets/photos/x/f")), new StoreChange.Delete(path("/buckets/photos/x")),
+                new StoreChange.Delete(path("/buckets/photos/x/f")),
+                new StoreChange.Delete(path("/buckets/photos/x")),
                 new StoreChange.Delete(path("/buckets/photos"))));
         assertThat(names("/buckets/photos", NameRange.ALL)).isEmpty();
         put("/buckets/photos/again", 1);
@@ -86,7 +91,8 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
 
     private List<String> rows(String table) throws SQLException {
         List<String> rows = new ArrayList<>();
-        try (Connection connection = sql().connect(); Statement statement = connection.createStatement();
+        try (Connection connection = sql().connect();
+                Statement statement = connection.createStatement();
                 ResultSet found = statement.executeQuery("SELECT dirhash, directory, name FROM " + table)) {
             while (found.next()) rows.add(found.getLong(1) + " " + found.getString(2) + " " + found.getString(3));
         }

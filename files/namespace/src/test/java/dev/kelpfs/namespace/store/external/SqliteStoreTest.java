@@ -32,14 +32,17 @@ class SqliteStoreTest extends EntryStoreContract {
     }
 
     private DatabaseChoice choice(String file) {
-        return Databases.choice("sqlite", Map.of("dbFile", directory.resolve(file).toString()));
+        return Databases.choice(
+                "sqlite", Map.of("dbFile", directory.resolve(file).toString()));
     }
 
     @Test
     void databaseFilesAreOwnerOnly() throws IOException {
         try (Stream<Path> files = Files.list(directory.path())) {
             for (Path file : files.toList()) {
-                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).as("%s", file).isEqualTo("rw-------");
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                        .as("%s", file)
+                        .isEqualTo("rw-------");
             }
         }
         assertThat(directory.resolve("filer.db")).exists();

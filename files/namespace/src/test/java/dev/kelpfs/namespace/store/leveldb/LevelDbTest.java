@@ -30,7 +30,8 @@ class LevelDbTest {
 
     @BeforeEach
     void copy() throws Exception {
-        Path written = Path.of(LevelDbTest.class.getResource("changes/CURRENT").toURI()).getParent();
+        Path written = Path.of(LevelDbTest.class.getResource("changes/CURRENT").toURI())
+                .getParent();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(written)) {
             for (Path file : files) Files.copy(file, directory.resolve(file.getFileName()));
         }
@@ -62,8 +63,10 @@ class LevelDbTest {
         byte[] bytes = Files.readAllBytes(table);
         bytes[100] ^= 1;
         Files.write(table, bytes);
-        assertThatThrownBy(this::read).isInstanceOf(IOException.class)
-                .hasMessageContaining("000029.ldb").hasMessageContaining("checksum mismatch");
+        assertThatThrownBy(this::read)
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("000029.ldb")
+                .hasMessageContaining("checksum mismatch");
         Files.delete(table);
         assertThatThrownBy(this::read).isInstanceOf(IOException.class).hasMessageContaining("000029");
     }

@@ -27,12 +27,26 @@ public final class KelpDevService {
     DevServicesResultBuildItem start(CuratedApplicationShutdownBuildItem end) {
         synchronized (LOCK) {
             if (running != null) return running.toBuildItem();
-            if (ConfigProvider.getConfig().getOptionalValue(ENDPOINT, String.class).isPresent()) return null;
-            String[] buckets = ConfigProvider.getConfig().getOptionalValue("kelp.dev.buckets", String[].class).orElse(new String[0]);
+            if (ConfigProvider.getConfig()
+                    .getOptionalValue(ENDPOINT, String.class)
+                    .isPresent()) return null;
+            String[] buckets = ConfigProvider.getConfig()
+                    .getOptionalValue("kelp.dev.buckets", String[].class)
+                    .orElse(new String[0]);
             EmbeddedKelp kelp = EmbeddedKelp.start(buckets);
-            running = new RunningDevService("kelp", null, kelp::close, Map.of(
-                    ENDPOINT, kelp.endpoint().toString(), "kelp.access-key", kelp.accessKey(), "kelp.secret-key", kelp.secretKey(),
-                    "kelp.region", kelp.region()));
+            running = new RunningDevService(
+                    "kelp",
+                    null,
+                    kelp::close,
+                    Map.of(
+                            ENDPOINT,
+                            kelp.endpoint().toString(),
+                            "kelp.access-key",
+                            kelp.accessKey(),
+                            "kelp.secret-key",
+                            kelp.secretKey(),
+                            "kelp.region",
+                            kelp.region()));
             end.addCloseTask(KelpDevService::stop, true);
             return running.toBuildItem();
         }
