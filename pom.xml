@@ -79,9 +79,7 @@
     <kelp.undocumented>true</kelp.undocumented>
     <!-- Required by every JVM that runs Kelp: tests, benchmarks and the launcher. -->
     <kelp.jvmFlags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</kelp.jvmFlags>
-    <!-- Test JVMs are too short-lived for the optimizing compiler to pay off. Override this for long soak runs. -->
-    <kelp.testCompiler>-XX:TieredStopAtLevel=1</kelp.testCompiler>
-    <kelp.testJvmFlags>${kelp.jvmFlags} ${kelp.testCompiler} -XX:+UseSerialGC -Xmx1g</kelp.testJvmFlags>
+    <kelp.testJvmFlags>${kelp.jvmFlags} -XX:+UseSerialGC -Xmx1g</kelp.testJvmFlags>
     <!-- Set by the coverage profile. -->
     <kelp.coverageAgent/>
     <!-- -DskipUnitTests runs the integration tests alone; -DskipTests skips both tiers. -->
@@ -393,7 +391,9 @@
 
   <profiles>
     <profile>
-      <!-- Maven runs on another Java version: find a JDK 25 on this machine and fork its tools. -->
+      <!-- Maven runs on another Java version: find a JDK 25 on this machine and fork its tools.
+           select-jdk-toolchain is not marked thread-safe. It only shares a discovery cache, which the root project fills
+           before any module starts, so .mvn/jvm.config silences the warning that Maven would print for every module. -->
       <id>another-java</id>
       <activation><jdk>!25</jdk></activation>
       <properties>

@@ -360,7 +360,7 @@ final class MasterClient implements AutoCloseable {
         String reason = last == null ? "no master available" : GrpcStatusText.of(last.getStatus());
         return new KelpException(
                 what + " failed on every master of " + options.masters() + " for " + retryTimeout.toSeconds()
-                        + " s, last with: " + reason + "; check that a master runs there and can be reached",
+                        + " s; last error: " + reason + "; check that a master is running and reachable",
                 last,
                 KelpException.Reason.UNAVAILABLE);
     }

@@ -31,7 +31,7 @@ public final class ReadsInProgress {
         AtomicBoolean ended = new AtomicBoolean();
         return () -> {
             if (!ended.compareAndSet(false, true)) return;
-            ids.forEach(id -> reads.computeIfPresent(id, (_, count) -> count > 1 ? count - 1 : null));
+            ids.forEach(id -> reads.computeIfPresent(id, (key, count) -> count > 1 ? count - 1 : null));
         };
     }
 

@@ -70,8 +70,8 @@ public final class Subscription {
     public void run(BooleanSupplier isOver) throws IOException {
         if (position != 0 && position < log.droppedUntilNanos()) {
             throw new LogTruncatedException(
-                    "the events after " + position + " are not all there any more; the filer has those after "
-                            + log.droppedUntilNanos() + ". Compare or copy everything, and follow from then on");
+                    "events after " + position + " are no longer retained; the filer only has events after "
+                            + log.droppedUntilNanos() + ". Run a full comparison or copy, then follow from that point");
         }
         lastSentNanos = ticker.nanos() - HEARTBEAT_INTERVAL.toNanos();
         while (!isOver.getAsBoolean()) {

@@ -97,7 +97,7 @@ public record Health(
         problems.addAll(responses.unreachable.values());
         responses.reports.forEach((master, health) -> {
             if (!health.getWaitsFor().isEmpty())
-                problems.add("master " + master.http() + " is waiting for " + health.getWaitsFor());
+                problems.add("master " + master.http() + " is waiting: " + health.getWaitsFor());
             if (!health.getFailure().isEmpty()) problems.add("master " + master.http() + ": " + health.getFailure());
         });
         Map<String, String> versions = responses.reports.entrySet().stream()
