@@ -9,7 +9,7 @@ import urllib.request
 
 import botocore.credentials
 
-from world import ENDPOINT, MAIN, OTHER_ID, bucket, bucket_with, main, nobody, other, refusal, same, send, signed_by
+from world import ENDPOINT, MAIN, OTHER_ID, bucket, bucket_with, main, anonymous, other, refusal, same, send, signed_by
 
 ALL_USERS = 'http://acs.amazonaws.com/groups/global/AllUsers'
 AUTHENTICATED = 'http://acs.amazonaws.com/groups/global/AuthenticatedUsers'
@@ -63,9 +63,9 @@ def granted_objects():
     same(refusal(other().get_object, Bucket=made, Key='k'), (403, 'AccessDenied'))
     same(refusal(other().get_object_acl, Bucket=made, Key='k'), (200, ''))
     main().put_object_acl(Bucket=made, Key='k', ACL='authenticated-read')
-    same((refusal(other().get_object, Bucket=made, Key='k')[0], refusal(nobody().get_object, Bucket=made, Key='k')[0]), (200, 403))
+    same((refusal(other().get_object, Bucket=made, Key='k')[0], refusal(anonymous().get_object, Bucket=made, Key='k')[0]), (200, 403))
     main().put_object(Bucket=made, Key='h', Body=b'x', GrantRead='uri="%s"' % ALL_USERS)
-    same(refusal(nobody().get_object, Bucket=made, Key='h'), (200, ''))
+    same(refusal(anonymous().get_object, Bucket=made, Key='h'), (200, ''))
 
 
 def wrong_lists():
@@ -94,10 +94,10 @@ def policies():
     made = bucket_with('k')
     rule(made, statement(made, action='s3:ListBucket'))
     same(json.loads(main().get_bucket_policy(Bucket=made)['Policy'])['Statement'][0]['Action'], 's3:ListBucket')
-    same((refusal(nobody().list_objects, Bucket=made)[0], refusal(nobody().get_object, Bucket=made, Key='k')[0]), (200, 403))
+    same((refusal(anonymous().list_objects, Bucket=made)[0], refusal(anonymous().get_object, Bucket=made, Key='k')[0]), (200, 403))
     same(main().get_bucket_policy_status(Bucket=made)['PolicyStatus']['IsPublic'], True)
     rule(made, statement(made, action='s3:*', principal={'AWS': 'arn:aws:iam::000000000000:user/other'}))
-    same((refusal(other().put_object, Bucket=made, Key='n')[0], refusal(nobody().list_objects, Bucket=made)[0]), (200, 403))
+    same((refusal(other().put_object, Bucket=made, Key='n')[0], refusal(anonymous().list_objects, Bucket=made)[0]), (200, 403))
     same(main().get_bucket_policy_status(Bucket=made)['PolicyStatus']['IsPublic'], False)
     rule(made, statement(made, 'Deny', 's3:DeleteObject'))
     same(refusal(main().delete_object, Bucket=made, Key='k'), (403, 'AccessDenied'))
@@ -115,20 +115,20 @@ def conditions_of_policies():
     made = bucket_with('k', 'open')
     main().put_object_tagging(Bucket=made, Key='open', Tagging={'TagSet': [{'Key': 'security', 'Value': 'public'}]})
     rule(made, statement(made, Condition={'StringEquals': {'s3:ExistingObjectTag/security': 'public'}}))
-    same((refusal(nobody().get_object, Bucket=made, Key='open')[0], refusal(nobody().get_object, Bucket=made, Key='k')[0]), (200, 403))
+    same((refusal(anonymous().get_object, Bucket=made, Key='open')[0], refusal(anonymous().get_object, Bucket=made, Key='k')[0]), (200, 403))
     rule(made, statement(made, action='s3:PutObject', Condition={'StringLike': {'s3:x-amz-acl': 'private*'}}))
-    same((refusal(nobody().put_object, Bucket=made, Key='n', ACL='private')[0],
-          refusal(nobody().put_object, Bucket=made, Key='n', ACL='public-read')[0]), (200, 403))
+    same((refusal(anonymous().put_object, Bucket=made, Key='n', ACL='private')[0],
+          refusal(anonymous().put_object, Bucket=made, Key='n', ACL='public-read')[0]), (200, 403))
     rule(made, statement(made, action='s3:PutObject', Condition={'StringEquals': {'s3:x-amz-copy-source': made + '/k'}}),
          statement(made))
-    same((refusal(nobody().copy_object, Bucket=made, Key='c', CopySource=made + '/k')[0],
-          refusal(nobody().copy_object, Bucket=made, Key='c', CopySource=made + '/open')[0]), (200, 403))
+    same((refusal(anonymous().copy_object, Bucket=made, Key='c', CopySource=made + '/k')[0],
+          refusal(anonymous().copy_object, Bucket=made, Key='c', CopySource=made + '/open')[0]), (200, 403))
     rule(made, statement(made, action='s3:ListBucket', Condition={'StringEquals': {'s3:prefix': 'o'}}))
-    same((refusal(nobody().list_objects, Bucket=made, Prefix='o')[0], refusal(nobody().list_objects, Bucket=made)[0]), (200, 403))
+    same((refusal(anonymous().list_objects, Bucket=made, Prefix='o')[0], refusal(anonymous().list_objects, Bucket=made)[0]), (200, 403))
     rule(made, statement(made, Condition={'IpAddress': {'aws:SourceIp': '10.9.8.7/32'}}))
-    same(refusal(nobody().get_object, Bucket=made, Key='k')[0], 403)
+    same(refusal(anonymous().get_object, Bucket=made, Key='k')[0], 403)
     rule(made, statement(made, Condition={'Bool': {'aws:SecureTransport': 'false'}}))
-    same(refusal(nobody().get_object, Bucket=made, Key='k')[0], 200)
+    same(refusal(anonymous().get_object, Bucket=made, Key='k')[0], 200)
 
 
 def fetch(url, method='GET', body=None, headers=None):
@@ -270,15 +270,15 @@ def tags_in_policies():
     made = bucket_with('k')
     rule(made, statement(made, action=['s3:PutObject', 's3:PutObjectTagging'],
                          Condition={'StringEquals': {'s3:RequestObjectTag/project': 'red'}}))
-    same([refusal(nobody().put_object, Bucket=made, Key='n', **more)[0] for more in ({'Tagging': 'project=red'}, {'Tagging': 'project=blue'}, {})],
+    same([refusal(anonymous().put_object, Bucket=made, Key='n', **more)[0] for more in ({'Tagging': 'project=red'}, {'Tagging': 'project=blue'}, {})],
          [200, 403, 403])
     rule(made, statement(made, action=['s3:GetObjectTagging', 's3:GetObject']),
          statement(made, 'Deny', 's3:GetObject', Condition={'StringNotEquals': {'s3:ExistingObjectTag/project': 'red'}}))
-    same((refusal(nobody().get_object_tagging, Bucket=made, Key='n')[0], refusal(nobody().get_object, Bucket=made, Key='n')[0],
-          refusal(nobody().get_object, Bucket=made, Key='k')[0]), (200, 200, 403))
+    same((refusal(anonymous().get_object_tagging, Bucket=made, Key='n')[0], refusal(anonymous().get_object, Bucket=made, Key='n')[0],
+          refusal(anonymous().get_object, Bucket=made, Key='k')[0]), (200, 200, 403))
     rule(made, statement(made, action=['s3:PutObjectTagging'], Condition={
         'ForAllValues:StringEquals': {'s3:RequestObjectTagKeys': ['a', 'b']}}))
-    put = nobody().put_object_tagging
+    put = anonymous().put_object_tagging
     same([refusal(put, Bucket=made, Key='k', Tagging={'TagSet': [{'Key': key, 'Value': '1'}]})[0] for key in 'ac'], [200, 403])
 
 
@@ -289,9 +289,9 @@ def more_policies():
             ({'Action': 's3:Get*', 'Resource': here + '/a/*'}, ['a/1']), ({'Action': ['s3:GetObject'], 'Resource': [here + '/?/1']}, ['a/1', 'b/1']),
             ({'NotAction': 's3:PutObject', 'Resource': here + '/*'}, ['a/1', 'b/1']), ({'Action': 's3:*', 'NotResource': here + '/a/*'}, ['b/1'])):
         rule(made, {'Effect': 'Allow', 'Principal': {'AWS': '*'}, **one})
-        same((one, [key for key in ('a/1', 'b/1') if refusal(nobody().get_object, Bucket=made, Key=key)[0] == 200]), (one, keys))
+        same((one, [key for key in ('a/1', 'b/1') if refusal(anonymous().get_object, Bucket=made, Key=key)[0] == 200]), (one, keys))
     rule(made, {'Effect': 'Allow', 'Principal': {'AWS': [OTHER_ID]}, 'Action': 's3:GetObject', 'Resource': here + '/*'})
-    same((refusal(other().get_object, Bucket=made, Key='a/1')[0], refusal(nobody().get_object, Bucket=made, Key='a/1')[0]), (200, 403))
+    same((refusal(other().get_object, Bucket=made, Key='a/1')[0], refusal(anonymous().get_object, Bucket=made, Key='a/1')[0]), (200, 403))
     rule(made, {'Effect': 'Deny', 'NotPrincipal': {'AWS': 'arn:aws:iam::000000000000:user/main'}, 'Action': 's3:*', 'Resource': [here, here + '/*']})
     same((refusal(main().get_object, Bucket=made, Key='a/1')[0], refusal(other().get_object, Bucket=made, Key='a/1')[0]), (200, 403))
     rule(made, statement(made, 'Deny', 's3:*'))

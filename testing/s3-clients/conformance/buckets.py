@@ -2,7 +2,7 @@
 import datetime
 import json
 
-from world import bucket, bucket_with, main, name, nobody, other, refusal, same, send
+from world import bucket, bucket_with, main, name, anonymous, other, refusal, same, send
 
 
 def names():
@@ -66,7 +66,7 @@ def pages_of_buckets():
         token = {'ContinuationToken': page['ContinuationToken']}
     assert set(made) <= set(seen) and seen == sorted(seen), seen
     same(refusal(main().list_buckets, MaxBuckets=10001), (400, 'InvalidArgument'))
-    assert refusal(nobody().list_buckets)[0] == 403
+    assert refusal(anonymous().list_buckets)[0] == 403
 
 
 def creation_date():
@@ -121,17 +121,17 @@ def public_access_block():
     same(refusal(main().put_bucket_policy, Bucket=made, Policy=json.dumps(policy)), (403, 'AccessDenied'))
     main().delete_public_access_block(Bucket=made)
     same(refusal(main().put_bucket_policy, Bucket=made, Policy=json.dumps(policy)), (204, ''))
-    same(refusal(nobody().get_object, Bucket=made, Key='k'), (200, ''))
+    same(refusal(anonymous().get_object, Bucket=made, Key='k'), (200, ''))
     main().put_public_access_block(Bucket=made, PublicAccessBlockConfiguration={'RestrictPublicBuckets': True})
-    same(refusal(nobody().get_object, Bucket=made, Key='k'), (403, 'AccessDenied'))
+    same(refusal(anonymous().get_object, Bucket=made, Key='k'), (403, 'AccessDenied'))
 
 
 def public_lists_are_ignored():
     made = bucket()
     main().put_object(Bucket=made, Key='k', Body=b'x', ACL='public-read')
-    same(refusal(nobody().get_object, Bucket=made, Key='k'), (200, ''))
+    same(refusal(anonymous().get_object, Bucket=made, Key='k'), (200, ''))
     main().put_public_access_block(Bucket=made, PublicAccessBlockConfiguration={'IgnorePublicAcls': True})
-    same(refusal(nobody().get_object, Bucket=made, Key='k'), (403, 'AccessDenied'))
+    same(refusal(anonymous().get_object, Bucket=made, Key='k'), (403, 'AccessDenied'))
 
 
 def ownership():
@@ -161,7 +161,7 @@ def expected_owner():
 
 def strangers():
     made = bucket_with('k')
-    for client in (other(), nobody()):
+    for client in (other(), anonymous()):
         for call, arguments in ((client.list_objects, {}), (client.head_bucket, {}), (client.get_object, {'Key': 'k'}),
                                 (client.put_object, {'Key': 'n'}), (client.delete_object, {'Key': 'k'}), (client.get_bucket_acl, {}),
                                 (client.delete_bucket, {}), (client.get_bucket_policy, {}), (client.get_object, {'Key': 'absent'})):

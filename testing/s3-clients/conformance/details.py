@@ -6,7 +6,7 @@ import json
 import zlib
 
 from access import fetch, form, signed_form
-from world import ENDPOINT, MAIN, bucket, bucket_with, main, nobody, other, refusal, same, send, signed_by
+from world import ENDPOINT, MAIN, bucket, bucket_with, main, anonymous, other, refusal, same, send, signed_by
 
 MIB = 1 << 20
 
@@ -141,7 +141,7 @@ def empty_and_long_values():
     same(main().get_object(Bucket=made, Key='k', PartNumber=1)['Body'].read(), b'k')
     same(refusal(main().put_object_acl, Bucket=made, Key='absent', ACL='private'), (404, 'NoSuchKey'))
     same(refusal(main().get_object_acl, Bucket=made, Key='absent'), (404, 'NoSuchKey'))
-    same(refusal(nobody().list_buckets)[0], 403)
+    same(refusal(anonymous().list_buckets)[0], 403)
     same(refusal(other().list_buckets)[0], 200)
     same(send('GET', '/?max-buckets=0').status in (200, 400), True)
 

@@ -8,7 +8,7 @@ import json
 
 from access import form, rule, signed_form, statement
 from encryption import CUSTOMER, KEY, headers
-from world import ENDPOINT, MAIN, OTHER_ID, bucket, bucket_with, main, nobody, other, refusal, same, send
+from world import ENDPOINT, MAIN, OTHER_ID, bucket, bucket_with, main, anonymous, other, refusal, same, send
 
 MIB = 1 << 20
 
@@ -155,7 +155,7 @@ def statuses_of_policies():
     every = {'Version': '2012-10-17', 'Statement': [
         {'Effect': 'Allow', 'Principal': {'AWS': '*'}, 'Action': 's3:ListBucket', 'Resource': ['arn:aws:s3:::*', 'arn:aws:s3:::*/*']}]}
     same(refusal(main().put_bucket_policy, Bucket=made, Policy=json.dumps(every)), (204, ''))
-    same(refusal(nobody().list_objects, Bucket=made), (200, ''))
+    same(refusal(anonymous().list_objects, Bucket=made), (200, ''))
 
 
 CASES = [unknown_expectations, chunks_without_length, checksums_of_forms, checksums_that_are_none, attributes_of_encrypted_objects,

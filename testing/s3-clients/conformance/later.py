@@ -6,7 +6,7 @@ import hmac
 import json
 
 from access import fetch, form, signed_form
-from world import ENDPOINT, MAIN, bucket, bucket_with, main, nobody, refusal, same, send, signed_by
+from world import ENDPOINT, MAIN, bucket, bucket_with, main, anonymous, refusal, same, send, signed_by
 
 MIB = 1 << 20
 
@@ -89,7 +89,7 @@ def small_reads():
         same((found['Body'].read(), found['Metadata'], found['ContentLength']), (b'x' * 4096, {'a': 'b'}, 4096))
         found = main().get_object(Bucket=made, Key='k', Range='bytes=1-5')
         same((found['Body'].read(), found['ContentRange']), (b'xxxxx', 'bytes 1-5/4096'))
-        same(refusal(nobody().get_object, Bucket=made, Key='k'), (403, 'AccessDenied'))
+        same(refusal(anonymous().get_object, Bucket=made, Key='k'), (403, 'AccessDenied'))
         same(refusal(main().get_object, Bucket=made, Key='k', IfNoneMatch=found['ETag'])[0], 304)
         same(refusal(main().get_object, Bucket=made, Key='k', IfMatch='"x"'), (412, 'PreconditionFailed'))
         same(fetch(link), (200, b'x' * 4096))

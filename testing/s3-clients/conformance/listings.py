@@ -1,5 +1,5 @@
 """Object listings with every V1 and V2 parameter, and multipart upload listings."""
-from world import bucket, bucket_with, main, nobody, other, refusal, same, send
+from world import bucket, bucket_with, main, anonymous, other, refusal, same, send
 
 KEYS = ['a', 'a-b', 'a/', 'a/b', 'a/c/d', 'b', 'b0', 'c d', 'c+d', 'é/ü']
 
@@ -161,10 +161,10 @@ def encoding():
 
 def without_a_key():
     made = bucket_with('k')
-    for call in (nobody().list_objects, nobody().list_objects_v2, other().list_objects):
+    for call in (anonymous().list_objects, anonymous().list_objects_v2, other().list_objects):
         same(refusal(call, Bucket=made), (403, 'AccessDenied'))
     main().put_bucket_acl(Bucket=made, ACL='public-read')
-    for call in (nobody().list_objects, nobody().list_objects_v2, other().list_objects):
+    for call in (anonymous().list_objects, anonymous().list_objects_v2, other().list_objects):
         same(keys(call(Bucket=made)), ['k'])
 
 

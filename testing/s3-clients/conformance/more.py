@@ -7,7 +7,7 @@ import boto3
 import botocore.exceptions
 
 from access import ALL_USERS, fetch, form, grants, rule, signed_form, statement
-from world import ENDPOINT, OTHER_ID, bucket, bucket_with, main, nobody, other, refusal, same, send, signed_by
+from world import ENDPOINT, OTHER_ID, bucket, bucket_with, main, anonymous, other, refusal, same, send, signed_by
 
 
 def encoded_listings():

@@ -3,7 +3,7 @@ import base64
 import datetime
 import hashlib
 
-from world import MAIN, bucket, bucket_with, main, nobody, refusal, same, send
+from world import MAIN, bucket, bucket_with, main, anonymous, refusal, same, send
 
 
 def read(made, key, **arguments):
@@ -46,7 +46,7 @@ def overrides():
     same((found['CacheControl'], found['ContentDisposition'], found['ContentEncoding'], found['ContentLanguage'], found['ContentType'],
           found['ExpiresString']), ('no-cache', 'bla', 'aaa', 'esperanto', 'foo/bar', 'Wed, 02 Jan 2030 00:00:00 GMT'))
     main().put_object_acl(Bucket=made, Key='k', ACL='public-read')
-    same(refusal(nobody().get_object, Bucket=made, Key='k', ResponseContentType='foo/bar')[0], 400)
+    same(refusal(anonymous().get_object, Bucket=made, Key='k', ResponseContentType='foo/bar')[0], 400)
 
 
 def odd_headers():
@@ -129,7 +129,7 @@ def many():
     too_many = {'Objects': [{'Key': str(number)} for number in range(1001)]}
     same(refusal(main().delete_objects, Bucket=made, Delete=too_many), (400, 'MalformedXML'))
     same(send('POST', '/%s?delete' % made, body=b'<Delete></Delete>').code, 'MalformedXML')
-    found = nobody().delete_objects(Bucket=made, Delete={'Objects': [{'Key': 'a'}]})
+    found = anonymous().delete_objects(Bucket=made, Delete={'Objects': [{'Key': 'a'}]})
     same([each['Code'] for each in found['Errors']], ['AccessDenied'])
 
 

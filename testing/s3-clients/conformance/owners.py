@@ -1,7 +1,7 @@
 """Buckets and objects owned by non-admin users, and other users' access to them."""
 import json
 
-from world import OTHER_ID, bucket, main, name, nobody, other, own, refusal, same
+from world import OTHER_ID, bucket, main, name, anonymous, other, own, refusal, same
 
 
 def mine(**arguments):
@@ -34,7 +34,7 @@ def everything_in_own_buckets():
         found = refusal(call, Bucket=made, **arguments)
         same((call.__name__, found[0] < 300 or found[1] == 'NoSuchPublicAccessBlockConfiguration'), (call.__name__, True))
     same(refusal(client.get_object, Bucket=made, Key='absent'), (404, 'NoSuchKey'))
-    for client in (other(), nobody()):
+    for client in (other(), anonymous()):
         same((refusal(client.get_object, Bucket=made, Key='k')[0], refusal(client.list_objects, Bucket=made)[0]), (403, 403))
     again = mine()
     same(refusal(own().create_bucket, Bucket=again), (409, 'BucketAlreadyOwnedByYou'))
@@ -79,7 +79,7 @@ def access_by_lists():
         made = mine(ACL=of_bucket)
         own().put_object(Bucket=made, Key='k', Body=b'x', ACL=of_object)
         own().put_object(Bucket=made, Key='hidden', Body=b'x')
-        for client in (other(), nobody()):
+        for client in (other(), anonymous()):
             same((of_bucket, of_object, refusal(client.get_object, Bucket=made, Key='k')[0], refusal(client.get_object, Bucket=made, Key='hidden')[0],
                   refusal(client.list_objects, Bucket=made)[0], refusal(client.list_objects_v2, Bucket=made)[0],
                   refusal(client.put_object, Bucket=made, Key='new', Body=b'y')[0]),

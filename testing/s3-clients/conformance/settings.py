@@ -2,7 +2,7 @@
 import datetime
 import time
 
-from world import MAIN, bucket, bucket_with, main, nobody, refusal, same, send
+from world import MAIN, bucket, bucket_with, main, anonymous, refusal, same, send
 
 
 def tag_set(count, key='k%d', value='v'):
@@ -226,7 +226,7 @@ def odd_metadata():
         answer = send('PUT', '/%s/k' % made, {'x-amz-meta-m': sent}, b'x')
         same((sent, answer.status), (sent, 200))
         same(send('GET', '/%s/k' % made).headers.get('x-amz-meta-m'), found)
-    same(refusal(nobody().get_object, Bucket=made, Key='k')[0], 403)
+    same(refusal(anonymous().get_object, Bucket=made, Key='k')[0], 403)
     same(send('GET', '/%s/k' % made, credentials=MAIN).status, 200)
 
 

@@ -53,8 +53,8 @@ def own():
     return _kept('own', OWN)
 
 
-def nobody():
-    return _kept('nobody', None)
+def anonymous():
+    return _kept('anonymous', None)
 
 
 def signed_by(version):

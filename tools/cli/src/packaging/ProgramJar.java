@@ -136,7 +136,7 @@ final class ProgramJar {
     private record JarEntry(String name, int method, int crc, int bytes, ByteBuffer packed) {
         private static final int DIRECTORY_END = 0x06054b50;
         private static final int DIRECTORY_END_BYTES = 22;
-        private static final int MOST_ENTRIES = 0xffff;
+        private static final int MAX_ENTRIES = 0xffff;
 
         /** Reads all entries of a jar. Source: https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT, 4.3. */
         static List<JarEntry> all(Path jar) throws IOException {
@@ -149,7 +149,7 @@ final class ProgramJar {
             while (end >= 0 && file.getInt(end) != DIRECTORY_END) end--;
             if (end < 0) throw new IOException(jar + " is not a jar file");
             int count = Short.toUnsignedInt(file.getShort(end + 10));
-            if (count == MOST_ENTRIES) throw new IOException(jar + " has too many entries");
+            if (count == MAX_ENTRIES) throw new IOException(jar + " has too many entries");
             Map<Integer, JarEntry> byPlace = new TreeMap<>();
             int at = file.getInt(end + 16);
             for (int i = 0; i < count; i++) {
@@ -243,7 +243,7 @@ final class ProgramJar {
             write(common);
             write(path);
             write(packed);
-            if (++count >= JarEntry.MOST_ENTRIES) throw new IOException("a jar can hold at most 65,534 entries");
+            if (++count >= JarEntry.MAX_ENTRIES) throw new IOException("a jar can hold at most 65,534 entries");
         }
 
         private void write(byte[] bytes) throws IOException {

@@ -150,7 +150,7 @@ class ClusterHealthTest {
     @Test
     void reportsAllOtherLeaderProblems() throws Exception {
         cluster.health.report = Optional.of(HEALTHY.toBuilder()
-                .setWaitsFor("an operator: -peers lists masters of another cluster")
+                .setWaitsFor("operator action required: -peers lists masters of another cluster")
                 .addMasters(master("10.0.0.1:9333.19333", MasterPulse.PULSE_LEADS, 0))
                 .addMasters(master("10.0.0.2:9333.19333", MasterPulse.PULSE_SILENT, 1200))
                 .addMasters(master("10.0.0.3:9333.19333", MasterPulse.PULSE_LATE, 3))
@@ -165,7 +165,7 @@ class ClusterHealthTest {
                 .build());
         assertThat(cluster.shell("cluster.check")).isFalse();
         assertThat(cluster.out())
-                .contains("master 127.0.0.1:9333 is waiting for an operator: -peers lists masters of another"
+                .contains("master 127.0.0.1:9333 is waiting: operator action required: -peers lists masters of another"
                         + " cluster\n")
                 .contains("master 10.0.0.2:9333 has not responded to the leader for 2.5 s; check that it is running")
                 .contains("master 10.0.0.3:9333 has not responded to the leader for 2.5 s; check again")
@@ -264,10 +264,10 @@ class ClusterHealthTest {
         cluster.master.reportedLeader = Optional.of("");
         cluster.health.report = Optional.of(ClusterHealth.newBuilder()
                 .setSelf("127.0.0.1:9333")
-                .setWaitsFor("10.0.0.2:9333 to respond")
+                .setWaitsFor("10.0.0.2:9333 is not responding")
                 .build());
         assertThat(cluster.shell("cluster.check")).isFalse();
-        assertThat(cluster.out()).isEqualTo("master 127.0.0.1:9333 is waiting for 10.0.0.2:9333 to respond\n");
+        assertThat(cluster.out()).isEqualTo("master 127.0.0.1:9333 is waiting: 10.0.0.2:9333 is not responding\n");
         assertThat(cluster.err()).contains("no leader found among masters");
         assertThat(cluster.shell("cluster.check -o=json")).isFalse();
         assertThat(new JsonMapper().readTree(cluster.out()).get("problems")).hasSize(2);

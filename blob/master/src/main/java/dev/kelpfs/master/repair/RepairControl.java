@@ -102,7 +102,7 @@ public final class RepairControl {
     private String pause(String by) throws IOException {
         if (overrides().pauseReason().isPresent())
             return "no change: " + overrides().pauseReason().get();
-        String name = by.isBlank() ? "somebody" : by.substring(0, Math.min(by.length(), MAX_NAME_LENGTH));
+        String name = by.isBlank() ? "an operator" : by.substring(0, Math.min(by.length(), MAX_NAME_LENGTH));
         commit(overrides -> overrides.paused(clock.instant().getEpochSecond(), name));
         int running = replicas.countRunning() + shards.countRunning();
         return "repairs paused until you run cluster.repairs -resume; "

@@ -229,7 +229,7 @@ class OtherClusterTest {
                 switching.advertise("b", switching.address(), switching.address());
                 assertThat(switching.nextEnd()).isEqualTo("cut");
                 awaitRejection(loop, switching, "belongs to cluster a");
-                assertThat(loop.master()).isEmpty();
+                Await.until("the loop has left the master", Await.MAX_TIMEOUT, () -> loop.master().isEmpty());
             }
         }
     }

@@ -2,7 +2,7 @@
 // Progressive enhancement for the listing: upload progress, drag and drop, sorting, and confirmation of destructive actions.
 
 const upload = document.querySelector('.upload');
-const MOST_AT_ONCE = 3;
+const MAX_CONCURRENT_UPLOADS = 3;
 
 /** Adds the list features that require JavaScript. */
 function decorate() {
@@ -54,7 +54,7 @@ function add(file, path) {
 }
 
 function next() {
-  while (running < MOST_AT_ONCE && waiting.length > 0) {
+  while (running < MAX_CONCURRENT_UPLOADS && waiting.length > 0) {
     running++;
     send(waiting.shift()).finally(() => {
       running--;
