@@ -80,6 +80,8 @@
     <!-- Required by every JVM that runs Kelp: tests, benchmarks and the launcher. -->
     <kelp.jvmFlags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</kelp.jvmFlags>
     <kelp.testJvmFlags>${kelp.jvmFlags} -XX:+UseSerialGC -Xmx1g</kelp.testJvmFlags>
+    <!-- Integration tests often wait for elections and timeouts, so two classes run at a time. -->
+    <kelp.integrationForks>2</kelp.integrationForks>
     <!-- Set by the coverage profile. -->
     <kelp.coverageAgent/>
     <!-- -DskipUnitTests runs the integration tests alone; -DskipTests skips both tiers. -->
@@ -328,8 +330,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- These tests mostly wait for elections and timeouts, so two classes run at a time. -->
-            <forkCount>2</forkCount>
+            <forkCount>${kelp.integrationForks}</forkCount>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <!-- Train the JVM's startup cache once; hundreds of server processes then start as fast as they do for users. -->
             <systemPropertyVariables><kelp.aot>true</kelp.aot></systemPropertyVariables>
@@ -398,6 +399,8 @@
       <activation><jdk>!25</jdk></activation>
       <properties>
         <kelp.java>java</kelp.java>
+        <!-- To distribute test classes over several forks, Failsafe loads them in Maven's JVM, which an older Java cannot do. -->
+        <kelp.integrationForks>1</kelp.integrationForks>
         <kelp.javac.process>-J-XX:TieredStopAtLevel=1</kelp.javac.process>
       </properties>
       <build>
